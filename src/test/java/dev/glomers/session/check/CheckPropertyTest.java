@@ -161,7 +161,7 @@ class CheckPropertyTest {
     try {
       statuses = machine.check(command).statuses();
     } catch (UserError unusableProject) {
-      assertThat(unusableProject).hasMessageMatching("found no node.*|glomers.properties: .*");
+      assertThat(unusableProject).hasMessageMatching("(?s)found no node.*|glomers.properties: .*");
       return;
     }
     for (PartStatus status : statuses) {

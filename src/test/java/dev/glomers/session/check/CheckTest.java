@@ -283,7 +283,7 @@ class CheckTest {
         };
     machine.check("");
 
-    assertThat(root.resolve(FILE)).hasContent(edited + "2.go=node\n");
+    assertThat(root.resolve(FILE)).hasContent(edited);
   }
 
   @Test
@@ -330,21 +330,21 @@ class CheckTest {
     machine.write("cmd/migrate/main.go", "package main\nfunc main() {}");
     machine.write("cmd/logs/main.go", "package main\nfunc main() {}");
 
-    assertThatThrownBy(() -> machine.check("")).hasMessageContainingAll("cmd/migrate", "--go");
+    assertThatThrownBy(() -> machine.check("")).hasMessageContaining("--go");
+    assertThat(machine.notices).singleElement().asString().contains("cmd/migrate", "cmd/logs");
     assertThat(machine.builds).isEmpty();
     assertThat(root.resolve(FILE)).doesNotExist();
   }
 
   @Test
-  void handWrittenFileGetsSuggestionsAndStaysUnchanged() throws IOException {
+  void handWrittenFileIsCompletedByGuessesAndStaysUnchanged() throws IOException {
     machine.write(FILE, "1.go=one\n3.go=one");
     machine.writeGoNode("one", "solves:1");
     machine.writeGoNode("other", "solves:2");
     machine.writeGoNode("3e-batches", "");
 
-    machine.check("all");
-
-    assertThat(String.join(" ", machine.notices)).contains("2.go=other", "3e.go=3e-batches");
+    assertThat(printed(machine.check("all"))).contains("2-unique-ids passed", "go=3e-batches");
+    assertThat(String.join(" ", machine.notices)).contains("2.go=other");
     assertThat(Files.readString(root.resolve(FILE))).isEqualTo("1.go=one\n3.go=one");
   }
 

@@ -119,6 +119,7 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
   }
 
   void writeGoNode(String directory, String words) throws IOException {
+    write("go.mod", "module nodes");
     write(directory + "/main.go", "package main\n// in_reply_to " + words + " \nfunc main() {}\n");
   }
 

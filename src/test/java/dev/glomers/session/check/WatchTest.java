@@ -42,7 +42,8 @@ class WatchTest {
   @TempDir Path root;
 
   private CheckResult resultOf(PartResult result) {
-    PartStatus status = new PartStatus(part, "./cmd/broadcast", false, result, Origin.THIS_CHECK);
+    PartStatus status =
+        new PartStatus(part, "./cmd/broadcast", false, result, Origin.THIS_CHECK, List.of());
     return new CheckResult(
         TestSpec.of(part.name()).build(), List.of(part), List.of(part), List.of(status));
   }

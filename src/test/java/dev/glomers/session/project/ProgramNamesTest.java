@@ -48,6 +48,10 @@ class ProgramNamesTest {
     "6, 6bc-txn 6a-txn, 6a=6a-txn 6b=6bc-txn 6c=6bc-txn",
     "6, committed single uncommitted, 6a=single 6b=uncommitted 6c=committed",
     "3, c3/v1-single-node c3/v2-multi-node, 3a=c3/v1-single-node 3b=c3/v2-multi-node",
+    "3, efficient-part-2 efficient-part-1, 3d=efficient-part-1 3e=efficient-part-2",
+    "3, efficient-ii efficient, 3d=efficient 3e=efficient-ii",
+    "5, 10-kafka 8-kafka 9-kafka, 5a=8-kafka 5b=9-kafka 5c=10-kafka",
+    "3, broadcast2.py broadcast.py, 3a=broadcast.py 3b=broadcast2.py",
     "4, counter-with-crdt counter, 4=counter"
   })
   void eachPartGetsTheProgramWhoseNameFitsBest(String challenge, String paths, String expected) {

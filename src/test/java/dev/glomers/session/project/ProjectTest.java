@@ -10,13 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the project's file, the search for programs, and the detection of changes. */
 class ProjectTest {
@@ -32,6 +33,10 @@ class ProjectTest {
   private ProjectFile projectWith(String properties) throws IOException {
     write(ProjectFile.NAME, properties);
     return ProjectFile.read(root);
+  }
+
+  private Project open() throws IOException {
+    return new Project(root, Optional.empty(), false, (program, open) -> Set.of(), notice -> {});
   }
 
   private String describe(UserProgram program) {
@@ -172,21 +177,52 @@ class ProjectTest {
   void nodeInAnotherLanguageGetsTheLinesToWrite() throws IOException {
     write("src/node.cpp", "reply[\"in_reply_to\"] = id;");
 
-    assertThatThrownBy(() -> Project.open(root, Optional.empty(), notice -> {}))
-        .hasMessageContainingAll("src/node.cpp", "build=", "bin=");
+    assertThatThrownBy(this::open).hasMessageContainingAll("src/node.cpp", "build=", "bin=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "4.go=old",
+        "4.bin=old.py",
+        "4.cargo=old\n4.bin=x",
+        "cargo=.",
+        "bin=sh\nargs=x",
+        "4.program=--go old"
+      })
+  void oneLineSelectsAnyProgramWhateverTheFileSays(String text) throws IOException {
+    for (UserProgram.Kind kind : UserProgram.Kind.values()) {
+      String binary = kind == UserProgram.Kind.CARGO ? "counter" : null;
+      UserProgram wanted = new UserProgram(write("my a\\b", ""), kind, binary, List.of());
+      String line = projectWith(text).toOverridingLine("4", wanted);
+
+      UserProgram selected =
+          projectWith(text + "\n" + line).settingsOf("4").orElseThrow().program().orElseThrow();
+
+      assertThat(describe(selected)).isEqualTo(describe(wanted));
+      assertThat(selected.arguments()).isEmpty();
+    }
   }
 
   @Test
-  void addedProgramKeepsTheUsersLines() throws IOException {
-    UserProgram counter =
-        new UserProgram(write("a\\b.go", ""), UserProgram.Kind.GO, null, List.of());
+  void programWithoutAnOptionIsRefused() {
+    assertThatThrownBy(() -> projectWith("4.program=counter.py"))
+        .hasMessageContainingAll("4.program", "--bin");
+  }
 
-    ProjectFile file = projectWith("# mine\n1.go=echo").with(Map.of("4", counter));
-    file.save();
+  @Test
+  void resourcesTestsAndStrayGoFilesAreNoNodes() throws IOException {
+    write("pom.xml", "");
+    write("src/main/java/Node.java", "void main() { int inReplyTo; }");
+    write("echo.go", GO_MAIN + "// in_reply_to");
+    write("src/test/go/main.go", GO_MAIN + "// in_reply_to");
+    Starter.GO.writeTo(root.resolve("src/main/resources/starter"));
 
-    assertThat(root.resolve(ProjectFile.NAME)).content().startsWith("# mine\n1.go=echo\n");
-    assertThat(describe(file.settingsOf("4-g-counter").orElseThrow().program().orElseThrow()))
-        .isEqualTo("--go a\\b.go");
+    ProgramSearch search = ProgramSearch.run(root, ProjectSources.scan(root, List.of()));
+
+    assertThat(search.nodes()).extracting(UserProgram::shortName).containsExactly("Node.java");
+    assertThat(search.tools()).extracting(this::describe).containsExactly("--go echo.go");
   }
 
   @Test
@@ -260,10 +296,7 @@ class ProjectTest {
   void partThatBorrowsAProgramKeepsItsOwnArguments() throws IOException {
     write(ProjectFile.NAME, "3a.go=node\n3e.args=--batch");
 
-    ProgramSettings of3e =
-        Project.open(root, Optional.empty(), notice -> {})
-            .programOf(Parts.find().get("3e"))
-            .orElseThrow();
+    ProgramSettings of3e = open().programOf(Parts.find().get("3e")).orElseThrow();
 
     assertThat(of3e.program().orElseThrow().name()).endsWith("node --batch");
   }

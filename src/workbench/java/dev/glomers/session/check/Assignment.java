@@ -16,6 +16,11 @@ interface Assignment {
   /** Makes a further, slower search for the programs of the parts that have none. */
   default void searchMissing() throws IOException {}
 
+  /** Returns lines that show how to give an unsolved part another program of the project. */
+  default List<String> describeOtherPrograms(Part part) {
+    return List.of();
+  }
+
   /** Returns sentences that tell the user how to give a part a program. */
   default List<String> adviceOnMissingProgram(Part part) {
     return List.of();

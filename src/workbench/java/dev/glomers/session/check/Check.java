@@ -8,7 +8,6 @@ import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
@@ -108,17 +107,10 @@ final class Check {
 
   private static Assignment openProject(
       CheckRequest request, Path root, ProgramTester tester, Listener listener) throws IOException {
-    boolean isFirstCheck = !ProjectFile.existsIn(root);
     if (request.namedProgram().isPresent()) {
       tester.requireRunnable(request.namedProgram().get()); // A typo must not end up in the file.
     }
-    Project project = Project.open(root, request.namedProgram(), listener::notice);
-    Assignment assignment =
-        new ProjectAssignment(project, passesOf(root, request), tester, request);
-    if (isFirstCheck) {
-      assignment.searchMissing();
-    }
-    return assignment;
+    return new ProjectAssignment(root, passesOf(root, request), tester, request, listener::notice);
   }
 
   /**
@@ -147,12 +139,12 @@ final class Check {
   }
 
   private CheckResult checkParts(List<Part> parts) throws IOException {
-    List<Part> missing = parts.stream().filter(part -> !hasProgram(part)).toList();
-    testInOrder(parts.stream().filter(this::hasProgram).toList());
+    List<Part> beforeFirstGap = parts.stream().takeWhile(this::hasProgram).toList();
+    testInOrder(beforeFirstGap);
     // The search runs programs, so it waits until the learner needs a further program.
-    if (!missing.isEmpty() && mayGoOn()) {
+    if (beforeFirstGap.size() < parts.size() && mayGoOn()) {
       assignment.searchMissing();
-      testInOrder(missing.stream().filter(this::hasProgram).toList());
+      testInOrder(parts.stream().skip(beforeFirstGap.size()).filter(this::hasProgram).toList());
     }
     List<Part> shown = new ArrayList<>(request.course());
     List<String> namesOfCourse = request.course().stream().map(Part::name).toList();
@@ -213,7 +205,8 @@ final class Check {
               "",
               /* isBean= */ false,
               new NoProgram(assignment.adviceOnMissingProgram(part)),
-              Origin.THIS_CHECK));
+              Origin.THIS_CHECK,
+              assignment.describeOtherPrograms(part)));
     }
     return Optional.ofNullable(built.get(part.name()))
         .or(() -> assignment.findLastPass(part).map(pass -> toStatus(part, pass)));
@@ -227,7 +220,14 @@ final class Check {
             .map(Path::toString)
             .orElseGet(() -> WhoseNodes.nameOf(part, settings.program()));
     return new PartStatus(
-        part, name, settings.program().isEmpty(), tested.result(), tested.origin());
+        part,
+        name,
+        settings.program().isEmpty(),
+        tested.result(),
+        tested.origin(),
+        tested.result().verdict().allowsProgress()
+            ? List.of()
+            : assignment.describeOtherPrograms(part));
   }
 
   private boolean hasProgram(Part part) {

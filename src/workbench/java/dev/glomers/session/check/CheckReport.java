@@ -77,6 +77,7 @@ record CheckReport(Console out, CheckResult result) {
               finding.describeRunFiles(Layout.current()).forEach(out::println);
               out.printSection(finding.describeUnitTest(status.part()));
             });
+    out.printSection(status.otherPrograms());
   }
 
   private void printHints(PartStatus status, int count, Duration searchTime) {

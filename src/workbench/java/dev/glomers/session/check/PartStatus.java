@@ -1,14 +1,22 @@
 package dev.glomers.session.check;
 
 import dev.glomers.part.Part;
+import java.util.List;
 
 /**
  * A part's result, and how much that result says about the project as it is now.
  *
  * @param programName the name by which the user knows the part's program
  * @param isBean whether the program is a Java challenge, for which the runtime speaks the protocol
+ * @param otherPrograms lines that show how to give an unsolved part another program of the project
  */
-record PartStatus(Part part, String programName, boolean isBean, PartResult result, Origin origin) {
+record PartStatus(
+    Part part,
+    String programName,
+    boolean isBean,
+    PartResult result,
+    Origin origin,
+    List<String> otherPrograms) {
   /** Where a result comes from. Only a pass is ever taken from an earlier check. */
   enum Origin {
     THIS_CHECK,

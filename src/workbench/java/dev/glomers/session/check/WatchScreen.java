@@ -109,6 +109,9 @@ record WatchScreen(Console out, Layout layout, int rows) {
         plain(
             omitMiddle(
                 layout.paragraph("", StatusText.describe(status)), (room - lines.size()) / 2)));
+    if (!status.otherPrograms().isEmpty()) {
+      lines.addAll(plain(layout.item("The key e lists other programs that may solve this part.")));
+    }
     if (status.result() instanceof Untested untested) {
       lines.addAll(plain(untested.correctedLines()));
       lines.addAll(plain(fitBuildOutput(untested.buildOutput(), room - lines.size())));

@@ -1,5 +1,6 @@
 package dev.glomers.session.project;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,16 +42,23 @@ final class GoPackages {
 
   /**
    * Returns the directories of the main packages. If several files of a directory have a main
-   * function, each of these files is a program of its own, and is returned instead.
+   * function, each of these files is a program of its own, and is returned instead. The same holds
+   * outside a module, where Go builds no directory.
    */
   List<Path> programs() {
     List<Path> programs = new ArrayList<>();
     filesByDirectory.forEach(
         (directory, files) -> {
           List<Path> mainFiles = files.stream().filter(GoPackages::hasMainFunction).toList();
-          programs.addAll(mainFiles.size() == 1 ? List.of(directory) : mainFiles);
+          programs.addAll(
+              mainFiles.size() == 1 && isInModule(directory) ? List.of(directory) : mainFiles);
         });
     return programs;
+  }
+
+  static boolean isInModule(Path path) {
+    Path parent = path.getParent();
+    return Files.exists(path.resolve("go.mod")) || (parent != null && isInModule(parent));
   }
 
   private static boolean hasMainFunction(Path file) {

@@ -15,10 +15,6 @@ import java.util.regex.Pattern;
 final class JvmSources {
   private static final Pattern SOURCE_FILE = Pattern.compile(".*[.](java|kt)");
 
-  /** Matches the files that are no part of an application. */
-  private static final Pattern EXCLUDED_FILE =
-      Pattern.compile("(.*/)?(buildSrc|src/\\w*[tT]est\\w*|src/\\w+/resources)/.*");
-
   private static final Pattern MAIN_METHOD =
       Pattern.compile("(?m)^[^/*\\n]*\\b(void|fun)\\s+main\\s*\\(");
 
@@ -31,10 +27,9 @@ final class JvmSources {
 
   private final Map<Path, String> texts = new LinkedHashMap<>();
 
-  JvmSources(Path root, List<Path> files) {
+  JvmSources(List<Path> files) {
     for (Path file : files) {
-      String path = root.relativize(file).toString();
-      if (SOURCE_FILE.matcher(path).matches() && !EXCLUDED_FILE.matcher(path).matches()) {
+      if (SOURCE_FILE.matcher(file.toString()).matches()) {
         texts.put(file, ProjectSources.readStart(file));
       }
     }

@@ -5,12 +5,12 @@ import dev.glomers.session.course.Lesson;
 import dev.glomers.spec.UserProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -82,30 +82,53 @@ public record ProgramNames(Path root) {
 
   /**
    * Matches the programs of one challenge to its parts. A program belongs to the parts that its
-   * name fits best. If no name fits the first part, that part gets a program whose name fits no
-   * part.
+   * name fits best. Programs whose names differ only by a counter take those parts in order.
    *
    * @param lessons the parts of the challenge, in order
-   * @return the programs by the numbers of their parts. A part that no path names is absent.
+   * @return the programs by the numbers of their parts. The other parts borrow a program.
    */
   public Map<String, UserProgram> assign(List<Lesson> lessons, List<UserProgram> programs) {
     // A script beside a Go or Rust program is usually a tool, and a longer name a variant.
-    List<UserProgram> plainestFirst =
-        programs.stream()
-            .sorted(
-                Comparator.comparing((UserProgram program) -> !program.isSource())
-                    .thenComparing(program -> wordsOf(nameOf(program)).size()))
-            .toList();
+    Comparator<UserProgram> bestFirst =
+        Comparator.comparing((UserProgram program) -> -bestScore(program, lessons))
+            .thenComparing(program -> !program.isSource())
+            .thenComparing(program -> wordsOf(nameOf(program)).size());
     Map<String, UserProgram> assigned = new TreeMap<>();
-    for (Lesson lesson : lessons) {
-      findBestFit(lesson, lessons, plainestFirst)
-          .ifPresent(program -> assigned.put(lesson.number(), program));
+    for (UserProgram program : programs.stream().sorted(bestFirst).toList()) {
+      List<UserProgram> series =
+          programs.stream()
+              .filter(other -> wordsWithoutCounters(other).equals(wordsWithoutCounters(program)))
+              .sorted(Comparator.comparing(this::countersOf, Arrays::compare))
+              .toList();
+      List<String> parts = bestParts(program, lessons);
+      for (int i = 0; i < parts.size() && (i < series.size() || namesPart(program, lessons)); i++) {
+        assigned.putIfAbsent(parts.get(i), series.get(Math.min(i, series.size() - 1)));
+      }
     }
-    plainestFirst.stream()
-        .filter(program -> !namesPart(program, lessons))
-        .findFirst()
-        .ifPresent(program -> assigned.putIfAbsent(lessons.get(0).number(), program));
     return assigned;
+  }
+
+  private List<String> wordsWithoutCounters(UserProgram program) {
+    return wordsOf(nameOf(program)).stream()
+        .filter(word -> counterOf(word) == 0 && !word.equals("part"))
+        .toList();
+  }
+
+  private int[] countersOf(UserProgram program) {
+    return wordsOf(nameOf(program)).stream()
+        .mapToInt(ProgramNames::counterOf)
+        .filter(n -> n > 0)
+        .toArray();
+  }
+
+  /** Returns the number that a word stands for, or 0. */
+  private static int counterOf(String word) {
+    return switch (word) {
+      case "i", "one" -> 1;
+      case "ii", "two" -> 2;
+      case "iii", "three" -> 3;
+      default -> word.matches("\\d{1,9}") ? Integer.parseInt(word) : 0;
+    };
   }
 
   /** Returns whether a program's path tells which of a challenge's parts it solves. */
@@ -113,12 +136,13 @@ public record ProgramNames(Path root) {
     return bestScore(program, lessons) > 0;
   }
 
-  private Optional<UserProgram> findBestFit(
-      Lesson lesson, List<Lesson> lessons, List<UserProgram> programs) {
-    return programs.stream()
-        .filter(program -> namesPart(program, lessons))
-        .filter(program -> score(program, lesson, lessons) == bestScore(program, lessons))
-        .max(Comparator.comparing(program -> score(program, lesson, lessons)));
+  /** Returns the numbers of the parts that a path fits best, which are all if it names none. */
+  List<String> bestParts(UserProgram program, List<Lesson> lessons) {
+    int best = bestScore(program, lessons);
+    return lessons.stream()
+        .filter(lesson -> score(program, lesson, lessons) == best)
+        .map(Lesson::number)
+        .toList();
   }
 
   private int bestScore(UserProgram program, List<Lesson> lessons) {

@@ -35,6 +35,11 @@ public final class ProgramSearch {
   /** Matches the first line of a script that is not for a shell. */
   private static final Pattern INTERPRETER = Pattern.compile("#!(?!.*\\b(ba|da|k|z|fi)?sh\\b)");
 
+  /** Matches the files of tests, resources and build logic, which are no part of an application. */
+  private static final Pattern EXCLUDED_FILE =
+      Pattern.compile(
+          "(.*/)?(buildSrc|testdata|src/(test\\w*|\\w+Test\\w*|fixtures|\\w+/resources))/.*");
+
   private final List<Path> files;
   private final ProgramNames names;
   private final List<UserProgram> nodes = new ArrayList<>();
@@ -42,7 +47,10 @@ public final class ProgramSearch {
   private final Set<String> problems = new LinkedHashSet<>();
 
   private ProgramSearch(Path root, List<Path> files) {
-    this.files = files;
+    this.files =
+        files.stream()
+            .filter(file -> !EXCLUDED_FILE.matcher(root.relativize(file).toString()).matches())
+            .toList();
     names = new ProgramNames(root);
   }
 
@@ -51,7 +59,7 @@ public final class ProgramSearch {
     ProgramSearch search = new ProgramSearch(root, sources.files());
     search.findGoPrograms();
     search.findCargoBinaries();
-    search.findJvmPrograms(root);
+    search.findJvmPrograms();
     search.findScripts();
     return search;
   }
@@ -71,9 +79,14 @@ public final class ProgramSearch {
     return List.copyOf(problems);
   }
 
-  /** Returns a file that shows the protocol. If no node was found, we cannot build its language. */
-  public Optional<Path> findFileWithProtocol() {
-    return files.stream().filter(ProgramSearch::showsProtocol).findFirst();
+  /**
+   * Returns a file that shows the protocol, unless a listed program may be built from such a file.
+   */
+  Optional<Path> findNodeInOtherLanguage() {
+    return files.stream()
+        .filter(file -> tools.isEmpty() || !file.toString().matches(".*[.](go|rs|java|kt)"))
+        .filter(ProgramSearch::showsProtocol)
+        .findFirst();
   }
 
   private static boolean showsProtocol(Path file) {
@@ -85,12 +98,21 @@ public final class ProgramSearch {
     List<Path> programs = packages.programs();
     for (Path path : programs) {
       UserProgram program = programAt(path, Kind.GO, null);
+      // In a project of another language, a Go file without a module is a sample or a leftover.
+      if (!GoPackages.isInModule(path) && hasFile("pom.xml|build.gradle(.kts)?|Cargo.toml")) {
+        tools.add(program);
+        continue;
+      }
       add(
           program,
           mayBeOnlyAWrapper(program, programs.size())
               ? packages.filesWithImports(path)
               : packages.filesOf(path));
     }
+  }
+
+  private boolean hasFile(String namePattern) {
+    return files.stream().anyMatch(file -> ProjectSources.nameOf(file).matches(namePattern));
   }
 
   /** One manifest lists the binaries of its whole workspace, so a workspace is read only once. */
@@ -131,8 +153,8 @@ public final class ProgramSearch {
         .toList();
   }
 
-  private void findJvmPrograms(Path root) throws IOException {
-    JvmSources sources = new JvmSources(root, files);
+  private void findJvmPrograms() throws IOException {
+    JvmSources sources = new JvmSources(files);
     List<Path> programs = sources.programs();
     for (Path path : programs) {
       UserProgram program = programAt(path, Kind.FILE, null);

@@ -6,6 +6,7 @@ import dev.glomers.support.installation.CommandPath;
 import dev.glomers.support.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
 
   /** Returns the settings that select a program of the command line. */
   public static ProgramSettings of(Path root, UserProgram program) {
-    Map<String, Setting> settings = new TreeMap<>();
+    Map<String, Setting> settings = new LinkedHashMap<>();
     Path path = program.path();
     boolean isCommand =
         !program.isSource() && !Files.isRegularFile(path) && path.getParent() == null;
@@ -154,6 +155,12 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
   /** Returns whether other settings build and start the same program in the same way. */
   public boolean selectsSameAs(ProgramSettings other) {
     return describeValues().equals(other.describeValues());
+  }
+
+  /** Returns whether these settings start a program that the search has found. */
+  boolean starts(UserProgram found) {
+    return source().equals(Optional.of(found.path()))
+        || program().map(own -> own.withArguments(List.of())).equals(Optional.of(found));
   }
 
   private String valueOf(String name) {

@@ -8,10 +8,11 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * A learner's project as one check finds it. It knows the program of each part, which is the first
@@ -19,89 +20,103 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>the program that a key of the {@link ProjectFile} names, or that {@link Discovery} has
- *       found;
+ *       guessed;
  *   <li>the program of the nearest earlier part of the same challenge, because a learner begins
  *       each part with the previous solution;
- *   <li>after {@link #probe}, the program of the nearest later part of the same challenge.
+ *   <li>after the probes, the program of the nearest later part of the same challenge.
  * </ol>
  */
 public final class Project {
   private static final String HOW_TO_BEGIN =
-      "Start a project with glomers init quarkus (or go, rust, java, python), or name your program with"
-          + " --go, --cargo or --bin.";
+      "Name your program in glomers.properties or with --go, --cargo or --bin. To start a new project,"
+          + " run glomers init quarkus (or go, rust, java, python).";
 
   private static final String HOW_TO_NAME =
       "%s looks like part of a node, but Glomers cannot tell how to build and start it. Create the file %s with the two lines"
           + " \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
 
-  private final ProjectSources sources;
   private final ProgramSearch search;
-  private final List<UserProgram> nodes;
   private final Discovery discovery;
-  private SourceHashes hashes;
-  private boolean hasProbed;
+  private final SourceHashes hashes;
+  private final boolean hasProbed;
+  private final ProjectFile usersKeys;
 
-  private Project(Path root, Optional<UserProgram> named, Consumer<String> notices)
-      throws IOException {
-    ProjectFile file = ProjectFile.read(root);
-    sources = ProjectSources.scan(root, file.programs());
-    search = ProgramSearch.run(root, sources);
-    nodes = named.map(List::of).orElse(search.nodes());
-    discovery = new Discovery(file, nodes, notices);
-    discovery.addByPaths();
-    hashes = new SourceHashes(sources, discovery.file().programs());
-  }
+  /** The user's keys, followed by the guesses. */
+  private final ProjectFile file;
+
+  private final ProjectFile fileOnDisk;
 
   /**
-   * Reads a project, and adds the programs whose paths name a part. This runs no program.
+   * Reads a project, guesses the programs of its open parts, and writes the project's file unless
+   * that is the user's.
    *
    * @param named the only program to consider, or empty to search the project
+   * @param mustProbe whether to probe even if the user's keys name some programs
    * @throws UserError if the project's file is invalid, or if the directory has no node at all
    */
-  public static Project open(Path root, Optional<UserProgram> named, Consumer<String> notices)
+  public Project(
+      Path root,
+      Optional<UserProgram> named,
+      boolean mustProbe,
+      Discovery.Prober prober,
+      Consumer<String> notices)
       throws IOException {
-    Project project = new Project(root, named, notices);
-    if (project.hasNoAssignment() && project.nodes.isEmpty()) {
-      List<String> sentences = new ArrayList<>(List.of("found no node in " + root + "."));
-      sentences.addAll(project.describeSkippedPrograms());
-      Optional<Path> evidence = project.search.findFileWithProtocol();
-      // A problem, such as a missing build tool, has named the cure already.
-      if (project.search.problems().isEmpty()) {
-        sentences.add(
-            evidence
-                .map(file -> HOW_TO_NAME.formatted(root.relativize(file), ProjectFile.NAME))
-                .orElse(HOW_TO_BEGIN));
+    ProjectFile found = ProjectFile.read(root);
+    usersKeys = found.withoutGuesses();
+    ProjectSources sources = ProjectSources.scan(root, usersKeys.programs());
+    search = ProgramSearch.run(root, sources);
+    List<UserProgram> nodes = named.map(List::of).orElse(search.nodes());
+    discovery = new Discovery(usersKeys, nodes);
+    hasProbed = mustProbe || !isConfigured();
+    if (hasProbed) {
+      discovery.probe(prober);
+    }
+    List<String> guesses = new ArrayList<>();
+    for (Map.Entry<String, UserProgram> guess : discovery.guesses().entrySet()) {
+      guesses.addAll(usersKeys.toLines(guess.getKey(), guess.getValue()));
+    }
+    file = usersKeys.with(guesses);
+    fileOnDisk = found.isGenerated() && !guesses.isEmpty() ? file : found;
+    hashes = new SourceHashes(sources, file.programs());
+    if (file.programs().isEmpty() && nodes.isEmpty()) {
+      if (!search.tools().isEmpty()) {
+        notices.accept(String.join("\n", describeUnusedPrograms()));
       }
-      throw new UserError(String.join(" ", sentences));
-    }
-    return project;
-  }
-
-  private boolean hasNoAssignment() {
-    return discovery.file().programs().isEmpty();
-  }
-
-  /** Looks for the programs of the open parts by running nodes. Only the first call does so. */
-  public void probe(Discovery.Prober prober) throws IOException {
-    if (!hasProbed) {
-      hasProbed = true;
-      discovery.addByProbes(prober);
-      hashes = new SourceHashes(sources, discovery.file().programs());
+      throw new UserError("found no node in %s. %s".formatted(root, adviceWithoutNode()));
+    } else if (!guesses.isEmpty() && !found.isGenerated()) {
+      notices.accept(
+          "beyond %s, guessing %s".formatted(ProjectFile.NAME, String.join(", ", guesses)));
+    } else if (!guesses.isEmpty() && withUnusedPrograms().save(/* isGuess= */ named.isEmpty())) {
+      notices.accept(
+          "found programs for %s, and recorded them in %s, which you may edit"
+              .formatted(String.join(", ", discovery.guesses().keySet()), ProjectFile.NAME));
     }
   }
 
-  /** Returns the project's only node if no part has a program. A test of it will show why. */
-  public Optional<ProgramSettings> unassignedNode() {
-    return hasNoAssignment() && nodes.size() == 1
-        ? Optional.of(ProgramSettings.of(discovery.file().root(), nodes.get(0)))
-        : Optional.empty();
+  private ProjectFile withUnusedPrograms() {
+    return file.with(describeUnusedPrograms().stream().map(line -> "# " + line.strip()).toList());
+  }
+
+  private String adviceWithoutNode() {
+    if (!problems().isEmpty()) {
+      return String.join(" ", problems()); // A problem, such as a missing tool, names its cure.
+    }
+    return search
+        .findNodeInOtherLanguage()
+        .map(path -> HOW_TO_NAME.formatted(file.root().relativize(path), ProjectFile.NAME))
+        .orElse(HOW_TO_BEGIN);
+  }
+
+  /** Returns whether a key of the user names any program. */
+  public boolean isConfigured() {
+    return !usersKeys.programs().isEmpty();
   }
 
   public Optional<ProgramSettings> programOf(Part part) {
     List<String> donors = new ArrayList<>(List.of(part.name()));
     Course.lessonOf(part).ifPresent(lesson -> donors.addAll(neighborsOf(lesson)));
     return donors.stream()
-        .flatMap(donor -> discovery.file().settingsOf(part.name(), donor).stream())
+        .flatMap(donor -> file.settingsOf(part.name(), donor).stream())
         .findFirst();
   }
 
@@ -127,28 +142,54 @@ public final class Project {
 
   /** Looks at the files again, and returns whether a program's {@link #sourcesHash} has changed. */
   public boolean hasChanged(ProgramSettings program) throws IOException {
-    ProjectFile file = discovery.file();
     ProjectSources now = ProjectSources.scan(file.root(), file.programs());
     return !new SourceHashes(now, file.programs()).hashOf(program).equals(sourcesHash(program));
   }
 
-  /** Returns sentences about the programs that were not considered for any part. */
-  public List<String> describeSkippedPrograms() {
-    List<String> sentences = new ArrayList<>();
-    search
-        .problems()
-        .forEach(problem -> sentences.add("Some programs are unknown: " + problem + "."));
-    String tools =
-        search.tools().stream()
-            .filter(tool -> !discovery.isInUse(tool))
-            .map(UserProgram::name)
-            .collect(Collectors.joining(", "));
-    if (!tools.isEmpty()) {
-      sentences.add(
-          "These programs were not run, because their source shows nothing of Maelstrom's protocol: "
-              + tools
-              + ".");
+  /** Returns the reasons why the search may have missed programs. */
+  public List<String> problems() {
+    return search.problems().stream().map("Some programs are unknown: %s."::formatted).toList();
+  }
+
+  /**
+   * Returns the other nodes for a part's challenge. Beside a user's key, only unused nodes count.
+   */
+  public List<UserProgram> alternativesTo(ProgramSettings tested, Lesson lesson) {
+    return search.nodes().stream()
+        .filter(node -> discovery.mayBeFor(node, lesson.challenge()) && !tested.starts(node))
+        .filter(node -> !usersKeys.assigns(lesson.number()) || !isInUse(node))
+        .sorted(Comparator.comparing(this::isInUse))
+        .toList();
+  }
+
+  /** Returns the line that the user can append to the file to assign a program to a part. */
+  public String lineThatSelects(String partNumber, UserProgram program) {
+    return fileOnDisk.toOverridingLine(partNumber, program);
+  }
+
+  /** Lists the programs that no part uses, each as the line that selects it. */
+  public List<String> describeUnusedPrograms() {
+    List<String> lines = new ArrayList<>();
+    listUnused("No part uses these nodes:", search.nodes(), lines);
+    listUnused(
+        "These programs were not run, because they may not be nodes:", search.tools(), lines);
+    if (!lines.isEmpty()) {
+      lines.add("Such a line at the end of %s selects its program.".formatted(ProjectFile.NAME));
+      lines.add("Change the line's number if the program solves another part.");
     }
-    return sentences;
+    return lines;
+  }
+
+  private void listUnused(String title, List<UserProgram> programs, List<String> lines) {
+    List<UserProgram> unused = programs.stream().filter(program -> !isInUse(program)).toList();
+    if (!unused.isEmpty()) {
+      lines.add(title);
+      unused.forEach(
+          each -> lines.add("  " + lineThatSelects(discovery.suggestPart(each, file), each)));
+    }
+  }
+
+  private boolean isInUse(UserProgram program) {
+    return file.programs().stream().anyMatch(settings -> settings.starts(program));
   }
 }

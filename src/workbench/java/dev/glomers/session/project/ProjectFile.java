@@ -5,6 +5,8 @@ import dev.glomers.part.Parts;
 import dev.glomers.session.project.ProgramSettings.Setting;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Sha256;
+import dev.glomers.support.text.ShellWords;
 import dev.glomers.support.text.Spelling;
 import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
@@ -39,20 +41,14 @@ public final class ProjectFile {
   private static final List<String> KINDS = List.of("go", "cargo", "bin");
 
   private static final List<String> SETTINGS =
-      List.of("go", "cargo", "bin", "args", "build", "source");
-
-  /** The first line of every file that a release of {@code glomers check} has written. */
-  private static final String GENERATED_MARK =
-      "# Tells glomers check which program solves which part. You may edit this file.";
+      List.of("go", "cargo", "bin", "args", "build", "source", "program");
 
   private static final String HEADER =
-      GENERATED_MARK
-          + """
-
-          # A key such as 3.go applies to a whole challenge, and 3d.go to one part.
-          # A part without a key uses the program of the part before it.
-          # The settings are go, cargo, bin, args, build and source.
-          """;
+      """
+      # Tells glomers check which program solves which part. You may edit this file.
+      # A key such as 3.go applies to a whole challenge, and 3d.go to one part.
+      # A part without a key uses the program of the part before it.
+      """;
 
   private final List<String> partNames;
   private final Path root;
@@ -88,7 +84,7 @@ public final class ProjectFile {
   public static ProjectFile read(Path root) throws IOException {
     List<String> partNames = Parts.find().names();
     if (!existsIn(root)) {
-      return new ProjectFile(partNames, root, HEADER);
+      return new ProjectFile(partNames, root, withChecksum(HEADER));
     }
     Path path = root.resolve(NAME);
     UserError.throwUnless(
@@ -130,9 +126,20 @@ public final class ProjectFile {
     return root;
   }
 
-  /** Returns whether {@code glomers check} began this file, and so may add lines to it. */
-  public boolean isGenerated() {
-    return text.startsWith(GENERATED_MARK);
+  /** Returns whether the file holds nothing but guesses, so that a check may replace it. */
+  boolean isGenerated() {
+    String unixText = text.replace("\r\n", "\n");
+    return unixText.equals(withChecksum(unixText.substring(unixText.indexOf('\n') + 1)));
+  }
+
+  private static String withChecksum(String body) {
+    return "# Each check guesses these lines anew, until you edit the file (checksum %.8s).\n%s"
+        .formatted(Sha256.of(body), body);
+  }
+
+  /** Returns this file if it is the user's, and otherwise a file without keys. */
+  ProjectFile withoutGuesses() {
+    return isGenerated() ? new ProjectFile(partNames, root, HEADER) : this;
   }
 
   /**
@@ -155,7 +162,7 @@ public final class ProjectFile {
             .toList()) {
       Map<String, Setting> overrides = settingsWithPrefix(prefix);
       // The arguments and the build of a program do not fit a program of another kind.
-      if (changesKind(settings, overrides)) {
+      if (changesKind(settings, overrides) || values.containsKey(prefix + "program")) {
         settings.clear();
       }
       // The source file of one program says nothing about another.
@@ -168,9 +175,8 @@ public final class ProjectFile {
     return kindOf(settings).map(kind -> new ProgramSettings(root, settings));
   }
 
-  /** Returns whether a key with the number of this very part names a program. */
-  public boolean hasKeyFor(String partNumber) {
-    return kindOf(settingsWithPrefix(partNumber + ".")).isPresent();
+  boolean assigns(String partNumber) {
+    return settingsOf(partNumber).isPresent();
   }
 
   private Map<String, Setting> settingsWithPrefix(String prefix) {
@@ -179,6 +185,18 @@ public final class ProjectFile {
       String value = values.get(prefix + name);
       if (value != null) {
         settings.put(name, new Setting(prefix + name, value));
+      }
+    }
+    Setting program = settings.remove("program");
+    if (program != null) {
+      settings.keySet().removeAll(KINDS);
+      List<String> words = ShellWords.split(program.value());
+      for (int i = 0; i < words.size(); i += 2) {
+        UserError.throwUnless(
+            words.get(i).matches("--(go|cargo|bin)") && i + 1 < words.size(),
+            "%s: %s takes options such as --cargo . --bin echo".formatted(NAME, program.key()));
+        settings.put(
+            words.get(i).substring("--".length()), new Setting(program.key(), words.get(i + 1)));
       }
     }
     return settings;
@@ -200,34 +218,49 @@ public final class ProjectFile {
     return partNames.stream().flatMap(part -> settingsOf(part).stream()).distinct().toList();
   }
 
-  /** Returns the lines that assign programs to parts, given the programs by the parts' numbers. */
-  public List<String> toLines(Map<String, UserProgram> programs) {
-    List<String> lines = new ArrayList<>();
-    programs.forEach(
-        (number, program) -> {
-          Map<String, Setting> settings = ProgramSettings.of(root, program).settings();
-          for (String name : SETTINGS) {
-            Setting setting = settings.get(name);
-            if (setting != null) {
-              lines.add(number + "." + name + "=" + escape(setting.value()));
-            }
-          }
-        });
-    return lines;
+  /** Returns the lines that assign a program to a part that has no keys. */
+  List<String> toLines(String partNumber, UserProgram program) {
+    return ProgramSettings.of(root, program).settings().entrySet().stream()
+        .map(entry -> partNumber + "." + entry.getKey() + "=" + escape(entry.getValue().value()))
+        .toList();
+  }
+
+  /** Returns the one line that, at the end of this file, assigns a program to a part. */
+  String toOverridingLine(String partNumber, UserProgram program) {
+    ProgramSettings wanted = ProgramSettings.of(root, program);
+    for (String line : toLines(partNumber, program)) {
+      if (with(List.of(line)).settingsOf(partNumber).filter(wanted::selectsSameAs).isPresent()) {
+        return line;
+      }
+    }
+    List<String> options = new ArrayList<>();
+    wanted.settings().forEach((name, each) -> options.addAll(List.of("--" + name, each.value())));
+    return partNumber + ".program=" + escape(ShellWords.join(options));
   }
 
   private static String escape(String value) {
     return value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
   }
 
-  /** Returns a copy that also assigns these programs to parts. The file on disk is unchanged. */
-  public ProjectFile with(Map<String, UserProgram> programs) {
-    String separator = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
-    return new ProjectFile(
-        partNames, root, text + separator + String.join("\n", toLines(programs)) + "\n");
+  /** Returns a copy with further lines. The file on disk is unchanged. */
+  ProjectFile with(List<String> lines) {
+    return lines.isEmpty()
+        ? this
+        : new ProjectFile(partNames, root, text + "\n" + String.join("\n", lines) + "\n");
   }
 
-  public void save() throws IOException {
-    TextFiles.replace(root.resolve(NAME), text);
+  /**
+   * Writes this file unless the user has edited the one on disk, and returns whether that changed.
+   *
+   * @param isGuess whether a later check may replace the file
+   */
+  boolean save(boolean isGuess) throws IOException {
+    String newText = isGuess ? withChecksum(text) : text;
+    ProjectFile onDisk = read(root);
+    boolean replaces = onDisk.isGenerated() && !onDisk.text.equals(newText);
+    if (replaces) {
+      TextFiles.replace(root.resolve(NAME), newText);
+    }
+    return replaces;
   }
 }
