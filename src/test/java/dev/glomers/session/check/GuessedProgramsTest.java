@@ -90,6 +90,7 @@ class GuessedProgramsTest {
   @Test
   void mainClassesRunOnlyAfterTheirLinesSelectThem() throws IOException {
     machine.write("pom.xml", "");
+    machine.write("diagram.svg", "in_reply_to");
     machine.write("src/main/java/Wire.java", "class Wire { int inReplyTo; }");
     for (String name : List.of("EchoLauncher", "UniqueIdsLauncher")) {
       machine

@@ -83,10 +83,10 @@ public final class ProgramSearch {
    * Returns a file that shows the protocol, unless a listed program may be built from such a file.
    */
   Optional<Path> findNodeInOtherLanguage() {
-    return files.stream()
-        .filter(file -> tools.isEmpty() || !file.toString().matches(".*[.](go|rs|java|kt)"))
-        .filter(ProgramSearch::showsProtocol)
-        .findFirst();
+    List<Path> found = files.stream().filter(ProgramSearch::showsProtocol).toList();
+    boolean isKnown =
+        found.stream().anyMatch(file -> file.toString().matches(".*[.](go|rs|java|kt)"));
+    return isKnown && !tools.isEmpty() ? Optional.empty() : found.stream().findFirst();
   }
 
   private static boolean showsProtocol(Path file) {
