@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +37,7 @@ class GuessedProgramsTest {
   private String outputOf(String argument) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), machine.check(argument))
-        .print(0);
+        .print(0, Duration.ZERO);
     return bytes.toString(UTF_8).replace("\\\n", "");
   }
 

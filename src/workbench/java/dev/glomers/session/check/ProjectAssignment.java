@@ -121,7 +121,8 @@ final class ProjectAssignment extends RememberingAssignment {
     List<String> lines = new ArrayList<>();
     lines.add("If another of your programs solves %s, try it:".formatted(number));
     for (UserProgram other : others) {
-      String command = "glomers check %s %s".formatted(number, ReplayCommand.formatProgram(other));
+      String command =
+          ReplayCommand.formatCheck(request.spec().but().program(other).build(), number);
       lines.addAll(CommandLayout.wrap("  ", command, Layout.current()));
     }
     lines.add("To keep it, add its line to the end of %s:".formatted(ProjectFile.NAME));

@@ -33,7 +33,8 @@ public final class OwnProgramHint {
     Notice.print(
         "this command runs %s, and not the programs in %s"
             .formatted(WhoseNodes.nameOf(parts.get(0), Optional.empty()), ProjectFile.NAME));
-    String check = "glomers check " + (spec.isWorkload() ? PartSelector.ALL : spec.part());
+    String check =
+        ReplayCommand.formatCheck(spec, spec.isWorkload() ? PartSelector.ALL : spec.part());
     String command =
         parts.size() == 1 ? sameCommandFor(root, spec, parts.get(0)).orElse(check) : check;
     CommandLayout.labeled("to test yours:", command, Layout.current()).forEach(System.err::println);

@@ -312,6 +312,7 @@ public final class SimulateSession {
                 + RustModule.DIFFERENCES);
     TestSpec natively =
         TestSpec.of(test.sweep().testCase().part().name())
+            .properties(test.sweep().testCase().spec().properties())
             .program(program)
             .runner(TestSpec.Runner.PROCESSES)
             .build();
