@@ -31,15 +31,13 @@ class FactsTest {
           COUNTER_STORES_THE_DELTA        | LOSSY_WRITE
           COUNTER_TRUSTS_STALE_READS      | STALE_REPLY
           COUNTER_FORWARDS_MISSING_KEY    | ERROR_PASSED_ON
-          LIST_ABORT_STAYS_IN_CACHE       | REFUSED_VALUE_RETURNED
-          OWNED_LOG_FORWARDS_TWICE        | DELIVERED_TWICE ANSWERED_ALONE
+          OWNED_LOG_FORWARDS_TWICE        | DELIVERED_TWICE
           COUNTER_SENDS_DELTAS_ONCE       | DROPPED_FOR_GOOD
-          WAITS_FOR_PEER                  | PEER_NEVER_REPLIES UNANSWERED
+          WAITS_FOR_PEER                  | UNANSWERED
           ALL_GOSSIP_TO_ONE_NODE          | VALUE_NOT_SENT
           KV_FOLLOWER_READS_LOCALLY       | VALUE_LATE
           DISCARDS_GOSSIP                 | VALUE_RECEIVED
-          COUNTER_READS_ITS_CACHE         | ANSWERED_ALONE
-          RAFT_NEEDS_TOO_MANY_VOTES       | TRAFFIC
+          GOSSIPS_BACK_AND_FORTH          | TRAFFIC
           # The node that a listing is forwarded to has received the commit.
           OWNED_LOG_RENAMES_COMMIT_FIELD  | VALUE_RECEIVED
           # Other fields of the gossip have the same number as the lost value.
@@ -48,6 +46,10 @@ class FactsTest {
           COUNTER_CONFIRMS_READS_WITH_CAS | STALE_REPLY
           # Each node overwrites its own key, which loses nothing.
           COUNTER_RETURNS_LAST_KEY        | ''
+          # The message is in the store, so no node had to send it.
+          COUNTED_LOG_POLL_TRUSTS_OWN_END | ''
+          # A leader rightly refuses a forwarded cas whose precondition does not hold.
+          RAFT_FOLLOWER_DROPS_REPLIES     | UNANSWERED
           # The offsets are in the wrong order, but none is missing.
           LOG_POLL_IS_UNSORTED            | ''
           """)

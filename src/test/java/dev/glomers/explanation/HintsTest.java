@@ -45,18 +45,13 @@ class HintsTest {
           COUNTER_TRUSTS_STALE_READS      | from the past
           COUNTER_STORES_THE_DELTA        | Build the new value
           COUNTER_FORWARDS_MISSING_KEY    | until it is written
-          LIST_ABORT_STAYS_IN_CACHE       | A definite error
           OWNED_LOG_FORWARDS_TWICE        | idempotent
           GOSSIPS_ONCE                    | retry until
           COUNTER_SENDS_DELTAS_ONCE       | retry until
           WAITS_FOR_PEER_WITHOUT_TIMEOUT  | must not depend
-          WAITS_FOR_PEER                  | waiting for that reply
           ALL_GOSSIP_TO_ONE_NODE          | what to send
           DISCARDS_GOSSIP                 | after it arrives
-          COUNTED_LOG_POLL_TRUSTS_OWN_END | without asking
           GO_HANDLER_KEEPS_ITS_LOCK       | without Unlock
-          # The value was dropped, but no retry gets through a partition in time for this read.
-          RAFT_LEADER_READS_LOCALLY       | without asking
           """)
   void bugGetsTheHintAboutItsMistake(String bug, String words) throws IOException {
     assertThat(explain(bug).hint()).contains(words);
@@ -67,14 +62,10 @@ class HintsTest {
       delimiter = '|',
       textBlock =
           """
-          # An outdated copy does not repeat a value.
-          KEEPS_DUPLICATES          | ANSWERED_ALONE
+          # The value was dropped, but no retry gets through a partition in time for this read.
+          RAFT_LEADER_READS_LOCALLY | VALUE_DROPPED
           # The errors are about missing keys, and nothing is retried.
           TXN_WAITS_FOR_MANY_READS  | REFUSED_REPEATEDLY
-          # Unlike a store, a peer may accept the same request later.
-          RAFT_LEADS_WITH_MINORITY  | ALL_REFUSED
-          # An accepted write had the same value.
-          RAFT_VOTES_TWICE          | REFUSED_VALUE_RETURNED
           """)
   void factThatIsNotTheReasonGivesNoHint(String bug, Fact.Kind fact) throws IOException {
     Explanation explanation = explain(bug);

@@ -154,8 +154,7 @@ class LookalikeFactsTest {
           }
         };
 
-    assertThat(new ScriptedBug("broadcast", 1, handler).explain(1).factKinds())
-        .containsExactly(Fact.Kind.ANSWERED_ALONE);
+    assertThat(new ScriptedBug("broadcast", 1, handler).explain(1).factKinds()).isEmpty();
   }
 
   @Test

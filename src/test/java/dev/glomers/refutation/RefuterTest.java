@@ -107,6 +107,7 @@ class RefuterTest {
           add delta=3                  | add delta=3 DROPPED          | false row
           add delta=3                  | add delta=3 NO REPLY         | false row
           add delta=3                  | add delta=3 NOT DELIVERED    | false row
+          add delta=3                  | add delta=3 OVERTAKEN        | false row
           delta=1 NOT DELIVERED        | delta=1                      | false row
           [n0] cut from [n1]           | [n1] cut from [n2]           | false row
           n0 is killed                 | n0 is paused                 | false row
@@ -134,8 +135,6 @@ class RefuterTest {
           Until then, no node had sent a message to another node or to a store.
           Until then, seq-kv had refused 1 write request and accepted none.
           Between the add and the read, no message between servers contained 3.
-          n1 received no message from a store or a peer between the read and this reply.
-          n1 received 1 gossip request from other servers, and replied to none.
           n1 replied with error 20 after it had received an error with that code from seq-kv.
           n1 had received 3 from n0 before it replied to the read without it.
           This read_ok of n1 has no in_reply_to.

@@ -48,11 +48,7 @@ public final class Explainer {
   private static final int MAX_LOG_LINE_LENGTH = 200;
 
   private static final Set<Fact.Kind> FACTS_OF_LOCAL_BUGS =
-      Set.of(
-          Fact.Kind.VALUE_RECEIVED,
-          Fact.Kind.VALUE_NOT_SENT,
-          Fact.Kind.UNANSWERED,
-          Fact.Kind.TRAFFIC);
+      Set.of(Fact.Kind.VALUE_RECEIVED, Fact.Kind.VALUE_NOT_SENT, Fact.Kind.UNANSWERED);
 
   private Explainer() {}
 

@@ -130,7 +130,7 @@ final class FactHints {
                   "Nodes share no memory, so they must pass data to each other or through a store.");
       case ALL_REFUSED ->
           when(
-              isFromStore(cited(fact)) && !keyExists(cited(fact)),
+              !keyExists(cited(fact)),
               "Compare the request with the error: a retry of it cannot succeed.");
       case REFUSED_REPEATEDLY ->
           when(
@@ -153,11 +153,6 @@ final class FactHints {
               shows(Symptom.LOSS, Symptom.OMISSION, Symptom.COLLISION),
               "Build the new value from the value that the key holds.");
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
-      case REFUSED_VALUE_RETURNED ->
-          when(
-              !hasAcceptedSource(),
-              "A definite error promises that nothing changed. If the outcome is unknown, reply with"
-                  + " error 0 or 13.");
       case DELIVERED_TWICE ->
           when(
               shows(Symptom.WRONG_RESULT) && mayHaveAppliedTwice(fact),
@@ -170,22 +165,13 @@ final class FactHints {
                   "A message can be lost at any time, so the reply to a client must not depend on"
                       + " one attempt to reach a peer.")
               : when(shows(Symptom.LOSS) && !hasSuccessor(cited(fact)), RETRY);
-      case PEER_NEVER_REPLIES ->
-          when(mayBeAwaited(cited(fact)), "The sender may be waiting for that reply.");
       case VALUE_NOT_SENT ->
-          when(
-              shows(Symptom.LOSS) && !usesStore(),
-              "Look at how the nodes decide what to send, and to whom.");
+          when(shows(Symptom.LOSS), "Look at how the nodes decide what to send, and to whom.");
       case VALUE_RECEIVED ->
           when(
               shows(Symptom.LOSS, Symptom.OMISSION),
               "Look at what the node does with the value after it arrives, and at how it builds the"
                   + " reply.");
-      case ANSWERED_ALONE ->
-          when(
-              shows(Symptom.LOSS) || (shows(Symptom.OMISSION) && keepsDataElsewhere()),
-              "The node built this reply without asking a store or a peer, so look at"
-                  + " where it takes the data from.");
       case UNANSWERED, VALUE_LATE, TRAFFIC -> Optional.empty();
     };
   }
@@ -235,25 +221,6 @@ final class FactHints {
 
   private static boolean isCasConflict(RecordedMessage reply) {
     return isFromStore(reply) && reply.isError(ErrorCode.PRECONDITION_FAILED);
-  }
-
-  /** Nodes that share a store need not send values to each other. */
-  private boolean usesStore() {
-    return focus.serverMessages().stream().anyMatch(RecordedMessage::isToService);
-  }
-
-  /**
-   * Returns whether the nodes use a store, or consulted a peer for another of the anomaly's calls.
-   */
-  private boolean keepsDataElsewhere() {
-    return usesStore() || focus.calls().stream().anyMatch(focus::receivesReplyDuring);
-  }
-
-  /** Returns whether the value may also come from a request that succeeded. */
-  private boolean hasAcceptedSource() {
-    return focus.calls().stream()
-        .filter(call -> !call.hasFailed() && focus.failingCall().filter(call::equals).isEmpty())
-        .anyMatch(call -> focus.subject().isPairedIn(call.request()));
   }
 
   /**

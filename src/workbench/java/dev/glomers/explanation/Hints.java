@@ -28,8 +28,8 @@ final class Hints {
   /**
    * The facts that say that a message was never sent, for which a blocked thread can be the reason.
    */
-  private static final Set<Fact.Kind> SILENCE =
-      Set.of(Fact.Kind.NO_COMMUNICATION, Fact.Kind.VALUE_NOT_SENT, Fact.Kind.ANSWERED_ALONE);
+  static final Set<Fact.Kind> SILENCE =
+      Set.of(Fact.Kind.NO_COMMUNICATION, Fact.Kind.VALUE_NOT_SENT);
 
   private Hints() {}
 

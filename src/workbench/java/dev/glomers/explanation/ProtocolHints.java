@@ -27,13 +27,6 @@ final class ProtocolHints {
           new StderrHint(
               "concurrent map",
               "Goroutines share this map. Guard it with a mutex, also while it is read or sent."),
-          new StderrHint(
-              "nil pointer dereference",
-              "A pointer is nil. Check that it is set before the first message"
-                  + " arrives, and that a lookup or a call has not failed."),
-          new StderrHint(
-              "index out of (range|bounds)|slice bounds out of range",
-              "Check the index against the length, also for an empty list."),
           new StderrHint("nil map", "Create the map with make before you write to it."),
           new StderrHint(
               "interface conversion: interface \\{\\} is",
@@ -72,10 +65,7 @@ final class ProtocolHints {
                   + " errors."),
           new StderrHint(
               "No such file|Cannot find module '/|Unable to access jarfile|find or load main class",
-              "A node starts in the directory for temporary files: name files by absolute paths."),
-          new StderrHint(
-              "on a `None` value",
-              "An Option is None. A key may be missing, or init may not have arrived yet."));
+              "A node starts in the directory for temporary files: name files by absolute paths."));
 
   private static final String SOURCE_HINT =
       "src must be the node_id from init: send nothing before init has arrived.";

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** One step of an explanation: a line in the terminal, or an arrow or a band in the diagram. */
 public sealed interface Row {
-  /** Returns the time since the start of the run. For a message, this is the time of sending. */
+  /** Returns the time in the run: when a message was sent or, if it was overtaken, answered. */
   long timeNanos();
 
   /** Describes the row without its time and its source lines. */

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  *
  * <pre>
  * question                                      offer
+ * Which write may have spoiled a sum?           offerExampleOfWrite
+ * Who used the damaged key of a store?          StoreWork.accessesToDamagedKey
  * Who wrote the value, and where did it go?     offerHistoryOfValue
  * Why was each of these messages sent?          offerCauses
  * What had peers told the node that failed?     offerInputs
@@ -50,10 +53,6 @@ final class Slice {
   /** The most direct causes of a message that are shown, besides the request that began them. */
   private static final int MAX_CAUSES = 2;
 
-  /** The facts that say that a node did not send what it should have. */
-  private static final Set<Fact.Kind> SILENCE =
-      Set.of(Fact.Kind.NO_COMMUNICATION, Fact.Kind.VALUE_NOT_SENT);
-
   /**
    * The messages of one shape differ only in their payloads, or in a receiver that no client has
    * called.
@@ -62,6 +61,7 @@ final class Slice {
 
   private final Focus focus;
   private final RecordedRun run;
+  private final StoreWork storeWork;
   private final Set<RecordedMessage> selected =
       new TreeSet<>(Comparator.comparingLong(RecordedMessage::id));
   private final Map<Shape, Integer> countsByShape = new HashMap<>();
@@ -69,6 +69,7 @@ final class Slice {
   private Slice(Focus focus) {
     this.focus = focus;
     run = focus.run();
+    storeWork = new StoreWork(focus);
   }
 
   /**
@@ -92,6 +93,13 @@ final class Slice {
     leads.forEach(slice::add);
 
     // The others are only offered, the most important ones first, and appear if there is room.
+    if (focus.gravity().isAboutData()) {
+      slice.offerExampleOfWrite();
+      for (RecordedMessage access : slice.storeWork.accessesToDamagedKey(cited)) {
+        slice.addIfRoom(access.exchange());
+      }
+      cited.forEach(slice::offerCauses);
+    }
     slice.offerHistoryOfValue(path);
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     // Other work of the nodes would only distract from the messages between servers that a fact
@@ -105,7 +113,7 @@ final class Slice {
       BackgroundWork.examples(focus, slice.selected)
           .forEach(example -> slice.offer(example.exchange()));
     }
-    if (facts.stream().anyMatch(fact -> SILENCE.contains(fact.kind()))) {
+    if (facts.stream().anyMatch(fact -> Hints.SILENCE.contains(fact.kind()))) {
       path.source().ifPresent(source -> slice.offerSetUp(source.node()));
     }
     focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
@@ -134,8 +142,14 @@ final class Slice {
         !added.isEmpty()
             && added.get(0).isBetweenServers()
             && countsByShape.getOrDefault(shapeOf(added.get(0)), 0) >= MAX_REPETITIONS;
-    if (!isRepetition && selected.size() + added.size() <= MAX_MESSAGES) {
-      added.forEach(this::add);
+    if (!isRepetition) {
+      addIfRoom(added);
+    }
+  }
+
+  private void addIfRoom(List<RecordedMessage> messages) {
+    if (selected.size() + messages.size() <= MAX_MESSAGES) {
+      messages.forEach(this::add);
     }
   }
 
@@ -144,24 +158,28 @@ final class Slice {
     focus.supportingCalls().stream()
         .filter(Call::hasPayload)
         .forEach(call -> offer(call.request().exchange()));
-    offerExampleOfWrite();
     path.hops().forEach(hop -> offer(List.of(hop)));
   }
 
   /**
-   * An anomaly such as a wrong sum names only a read. If the run is too large to show all writes,
-   * and no fact has singled one out, the last write stands for them.
+   * An anomaly such as a wrong sum names only a read. If no fact has singled out a write, the last
+   * of the writes that changed a store most often stands for all, because it may have counted
+   * twice.
    */
   private void offerExampleOfWrite() {
-    if (focus.gravity().isAboutData()
-        && selected.stream()
-            .noneMatch(message -> message.isFromClient() && !message.payload().isEmpty())
-        && selected.stream().noneMatch(RecordedMessage::isBetweenServers)) {
-      run.calls().stream()
-          .filter(call -> call.isOfMainPhase() && call.request().sentNanos() <= focus.endNanos())
-          .filter(call -> call.request().numbers().stream().anyMatch(number -> number != 0))
-          .reduce((earlier, later) -> later)
-          .ifPresent(call -> offer(call.request().exchange()));
+    if (selected.stream().anyMatch(RecordedMessage::isBetweenServers)
+        || focus.calls().stream().anyMatch(Call::hasPayload)) {
+      return;
+    }
+    Comparator<Call> byChanges = Comparator.comparingInt(call -> storeWork.writesFor(call).size());
+    Optional<Call> example =
+        run.calls().stream()
+            .filter(call -> call.isOfMainPhase() && call.request().sentNanos() <= focus.endNanos())
+            .filter(call -> call.request().numbers().stream().anyMatch(number -> number != 0))
+            .max(byChanges.thenComparingLong(call -> call.request().id()));
+    if (example.isPresent()) {
+      offer(example.get().request().exchange());
+      storeWork.writesFor(example.get()).forEach(write -> offer(write.request().exchange()));
     }
   }
 

@@ -53,7 +53,9 @@ final class Timeline {
     Timeline timeline = new Timeline(focus, messages, facts);
     List<Row> rows = new ArrayList<>(latest(timeline.faultRows()));
     rows.addAll(latest(timeline.nodeRows()));
-    messages.forEach(message -> rows.add(timeline.toRow(message)));
+    messages.stream()
+        .sorted(Comparator.comparingLong(message -> timeline.anchorOf(message).id()))
+        .forEachOrdered(message -> rows.add(timeline.toRow(message)));
     focus
         .violator()
         .flatMap(focus.run().transcript()::rejectedMessageOf)
@@ -87,7 +89,7 @@ final class Timeline {
             + (isFailingReply ? "" : SourceLine.describe(message.origin().stack()));
     int length = Math.max(MIN_LABEL_LENGTH, ROW_LENGTH - besideLabel.length());
     return new Row.Message(
-        message.sentNanos(),
+        anchorOf(message).sentNanos(),
         message.id(),
         message.src(),
         message.dest(),
@@ -98,6 +100,25 @@ final class Timeline {
         message.origin().stack(),
         factNumbers,
         firstChanges(message.changedFields().stream().map(FieldChange::describe).toList()));
+  }
+
+  /** An overtaken request stands with its reply, so that a key's rows are in the store's order. */
+  private RecordedMessage anchorOf(RecordedMessage message) {
+    return isOvertaken(message) ? message.reply().orElseThrow() : message;
+  }
+
+  private boolean isOvertaken(RecordedMessage request) {
+    if (!request.isToService() || request.reply().isEmpty()) {
+      return false;
+    }
+    return messages.stream()
+        .filter(later -> later.id() > request.id() && later.dest().equals(request.dest()))
+        .filter(later -> !later.type().equals("read") || !request.type().equals("read"))
+        .filter(
+            later ->
+                later.body().get("key").toString().equals(request.body().get("key").toString()))
+        .flatMap(later -> later.reply().stream())
+        .anyMatch(reply -> reply.id() < request.reply().get().id());
   }
 
   private static List<String> firstChanges(List<String> changes) {
@@ -118,6 +139,9 @@ final class Timeline {
     }
     if (!message.hasArrived()) {
       return "NOT DELIVERED";
+    }
+    if (isOvertaken(message)) {
+      return "OVERTAKEN";
     }
     // Many nodes put a msg_id on messages that need no reply, so only a failure makes it notable.
     boolean needsReply = message.isFromClient() || focus.gravity() == Gravity.FAILED_OPERATION;

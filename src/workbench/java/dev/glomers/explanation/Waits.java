@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Phrases;
+import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the threads that were blocked at the end of a run, and what ran before they blocked. */
 final class Waits {
@@ -25,18 +27,22 @@ final class Waits {
 
   private final Focus focus;
 
-  /** The node whose threads are shown for each place: the failing node if it has any there. */
+  /** The node whose threads are shown for each place: the one closest to the anomaly. */
   private final Map<Place, String> nodesByPlace = new LinkedHashMap<>();
 
   private final Map<Place, List<Stack>> stacksByPlace = new LinkedHashMap<>();
 
   Waits(Focus focus) {
     this.focus = focus;
-    Map<String, ThreadDump> dumps = focus.run().transcript().threadDumps();
-    List<String> nodes = new ArrayList<>(dumps.keySet());
-    nodes.sort(Comparator.comparing(node -> focus.failingNode().filter(node::equals).isEmpty()));
-    for (String node : nodes) {
-      List<Stack> stacks = dumps.getOrDefault(node, new ThreadDump(List.of())).stacks();
+    List<Map.Entry<String, ThreadDump>> dumps =
+        new ArrayList<>(focus.run().transcript().threadDumps().entrySet());
+    dumps.sort(
+        Comparator.comparing(
+                (Map.Entry<String, ThreadDump> dump) -> !blocksCallOfAnomaly(dump.getValue()))
+            .thenComparing(dump -> focus.failingNode().filter(dump.getKey()::equals).isEmpty()));
+    for (Map.Entry<String, ThreadDump> dump : dumps) {
+      String node = dump.getKey();
+      List<Stack> stacks = dump.getValue().stacks();
       stacks = stacks.stream().filter(stack -> stack.activity() != Activity.HAS_RETURNED).toList();
       boolean hasLockWait =
           stacks.stream().anyMatch(stack -> waitsForLock(stack) && isSuspect(stack));
@@ -67,6 +73,15 @@ final class Waits {
               isReplyMissing && stack.isHandler() && !hasReplied(stack);
           case HAS_RETURNED -> false;
         };
+  }
+
+  /** Returns whether a node has a blocked thread that one of the anomaly's calls has led to. */
+  private boolean blocksCallOfAnomaly(ThreadDump dump) {
+    return dump.stacks().stream()
+        .filter(this::isSuspect)
+        .flatMap(stack -> causeOf(stack).stream())
+        .flatMap(cause -> Stream.concat(Stream.of(cause), focus.run().causesOf(cause).stream()))
+        .anyMatch(cause -> focus.calls().contains(new Call(cause)));
   }
 
   private boolean hasReplied(Stack stack) {

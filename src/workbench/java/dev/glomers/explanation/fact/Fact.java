@@ -29,7 +29,7 @@ public record Fact(
     /** A reply contains an integer that a double cannot hold exactly. */
     HUGE_NUMBER,
 
-    /** The nodes sent hundreds of messages for each operation, or passed one value in a circle. */
+    /** The nodes sent hundreds of messages for each operation. */
     FLOOD,
 
     /** A node acknowledged a request, and was killed before the failing operation. */
@@ -38,7 +38,7 @@ public record Fact(
     /** The nodes sent no message to each other or to a store. */
     NO_COMMUNICATION,
 
-    /** A store or the nodes refused every request of one type. */
+    /** A store refused every write, or every cas. */
     ALL_REFUSED,
 
     /** A node received many errors while a client waited for it in vain. */
@@ -59,9 +59,6 @@ public record Fact(
     /** A node's error reply has the same code as an error that it had just received. */
     ERROR_PASSED_ON,
 
-    /** A write was refused with a definite error, and a later reply contains its value. */
-    REFUSED_VALUE_RETURNED,
-
     /** A node received the same request twice, because the first reply did not arrive in time. */
     DELIVERED_TWICE,
 
@@ -70,9 +67,6 @@ public record Fact(
 
     /** The network dropped a message, and no copy of it arrived later. */
     DROPPED_FOR_GOOD,
-
-    /** Servers answered none of the requests of one type that a node sent to them. */
-    PEER_NEVER_REPLIES,
 
     /** A node stopped replying to one type of request, or never replied to it. */
     UNANSWERED,
@@ -85,9 +79,6 @@ public record Fact(
 
     /** A node had received the value before it sent a reply that lacks the value. */
     VALUE_RECEIVED,
-
-    /** A node replied without receiving anything from a store or a peer after the request. */
-    ANSWERED_ALONE,
 
     /** The messages between servers, counted by type. */
     TRAFFIC

@@ -9,7 +9,6 @@ import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,7 +36,6 @@ final class ReplyFacts {
     if (!focus.gravity().isAboutData() && focus.failingCall().isPresent()) {
       facts.add(findErrorPassedOn(focus.failingCall().get()));
       if (focus.run().transcript().isComplete()) {
-        facts.add(findPeerThatNeverReplies(focus.failingCall().get()));
         facts.add(findRepeatedRefusals(focus.failingCall().get()));
         // After a violation of the protocol, no reply of that node is read any more.
         facts.add(findUnansweredCalls().filter(unused -> focus.violator().isEmpty()));
@@ -102,46 +100,26 @@ final class ReplyFacts {
     return id != null && id != 0;
   }
 
-  /** Finds a type of request between servers that was refused whenever it was answered. */
+  /** Finds a store that refused every write, or every cas. Refused reads are normal. */
   private Optional<Fact> findAllRefused() {
-    Map<String, List<RecordedMessage>> repliesByRequestType = new LinkedHashMap<>();
-    for (RecordedMessage reply : focus.serverMessages()) {
-      reply
-          .request()
-          .ifPresent(
-              request ->
-                  repliesByRequestType
-                      .computeIfAbsent(
-                          describeReceiver(request) + request.type(), unused -> new ArrayList<>())
-                      .add(reply));
+    Map<String, List<StoreCall>> callsByStoreAndType = new LinkedHashMap<>();
+    for (StoreCall call : StoreCall.among(focus.serverMessages())) {
+      String storeAndType = call.access().service() + " " + call.access().type();
+      callsByStoreAndType.computeIfAbsent(storeAndType, unused -> new ArrayList<>()).add(call);
     }
-    return repliesByRequestType.values().stream()
-        .filter(replies -> replies.stream().allMatch(RecordedMessage::isError))
-        .filter(this::isNotableRefusal)
-        .findFirst()
-        .map(
-            replies -> {
-              RecordedMessage request = replies.get(0).request().orElseThrow();
-              String sentence =
-                  "Until then, %s had refused %s and accepted none."
-                      .formatted(
-                          describeReceiver(request),
-                          Phrases.count(replies.size(), request.type() + " request"));
-              return Fact.of(Kind.ALL_REFUSED, sentence, replies.get(0))
-                  .withContext(List.of(request));
-            });
-  }
-
-  /**
-   * A store refuses reads until their key is written, and nodes refuse requests for many good
-   * reasons. Such refusals matter only if an operation failed.
-   */
-  private boolean isNotableRefusal(List<RecordedMessage> errors) {
-    return errors
-        .get(0)
-        .access()
-        .map(access -> !access.type().equals("read"))
-        .orElse(errors.size() > 1 && focus.gravity() == Gravity.FAILED_OPERATION);
+    for (List<StoreCall> calls : callsByStoreAndType.values()) {
+      if (calls.stream().allMatch(call -> !call.isRead() && call.reply().isError())) {
+        RecordedMessage request = calls.get(0).request();
+        String sentence =
+            "Until then, %s had refused %s and accepted none."
+                .formatted(
+                    request.dest(), Phrases.count(calls.size(), request.type() + " request"));
+        return Optional.of(
+            Fact.of(Kind.ALL_REFUSED, sentence, calls.get(0).reply())
+                .withContext(List.of(request)));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Finds a node whose requests were refused again and again while its client waited in vain. */
@@ -162,10 +140,6 @@ final class ReplyFacts {
         Fact.of(Kind.REFUSED_REPEATEDLY, sentence, last).withContext(last.exchange()));
   }
 
-  private static String describeReceiver(RecordedMessage request) {
-    return request.isToService() ? request.dest() : "the nodes";
-  }
-
   private Optional<Fact> findErrorPassedOn(Call failing) {
     if (!failing.request().wasRefused()) {
       return Optional.empty();
@@ -183,32 +157,6 @@ final class ReplyFacts {
                             .formatted(failing.node(), code, error.src()),
                         error)
                     .withContext(error.exchange()));
-  }
-
-  /** Finds a type of request that the waiting node sent, and that no server ever answered. */
-  private Optional<Fact> findPeerThatNeverReplies(Call failing) {
-    if (failing.reply().isPresent() && !failing.timedOut()) {
-      return Optional.empty();
-    }
-    Map<String, RecordedMessage> firstByType = new LinkedHashMap<>();
-    focus.messagesDuring(failing).stream()
-        .filter(message -> message.src().equals(failing.node()))
-        .filter(message -> message.isRequest() && message.hasArrived())
-        .forEachOrdered(request -> firstByType.putIfAbsent(request.type(), request));
-    for (RecordedMessage first : firstByType.values()) {
-      List<RecordedMessage> received =
-          focus.run().serverMessages().stream()
-              .filter(message -> message.dest().equals(first.dest()) && message.hasArrived())
-              .filter(message -> message.isRequest() && message.type().equals(first.type()))
-              .toList();
-      if (received.stream().allMatch(request -> request.reply().isEmpty())) {
-        String sentence =
-            "%s received %s from other servers, and replied to none."
-                .formatted(first.dest(), Phrases.count(received.size(), first.type() + " request"));
-        return Optional.of(Fact.of(Kind.PEER_NEVER_REPLIES, sentence, first));
-      }
-    }
-    return Optional.empty();
   }
 
   /** Finds the earliest request after which a node never again replied to a request of its type. */

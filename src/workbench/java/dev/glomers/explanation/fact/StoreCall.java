@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A request that a key-value store has executed, with the store's own report on it. */
-final class StoreCall {
+public final class StoreCall {
   private final RecordedMessage request;
   private final RecordedMessage reply;
   private final KvAccess access;
@@ -32,7 +32,7 @@ final class StoreCall {
   }
 
   /** Returns the calls among some messages, in the order in which the stores executed them. */
-  static List<StoreCall> among(List<RecordedMessage> messages) {
+  public static List<StoreCall> among(List<RecordedMessage> messages) {
     List<StoreCall> calls = new ArrayList<>();
     Map<String, StoreCall> latestWrites = new HashMap<>();
     for (RecordedMessage reply : messages) {
@@ -55,11 +55,11 @@ final class StoreCall {
   }
 
   /** Identifies the store and the key. */
-  String location() {
+  public String location() {
     return locationOf(access);
   }
 
-  RecordedMessage request() {
+  public RecordedMessage request() {
     return request;
   }
 
@@ -75,7 +75,7 @@ final class StoreCall {
     return request.src();
   }
 
-  boolean isRead() {
+  public boolean isRead() {
     return access.type().equals("read");
   }
 
@@ -83,7 +83,7 @@ final class StoreCall {
    * Returns whether the call is a write or a cas that has produced the key's newest value. Success
    * is not enough, because a store may accept a call on an outdated copy that it leaves unchanged.
    */
-  boolean isEffectiveWrite() {
+  public boolean isEffectiveWrite() {
     return !isRead() && access.result() != null && !access.isStale();
   }
 
@@ -104,7 +104,7 @@ final class StoreCall {
     return JsonTree.of(access.result());
   }
 
-  Optional<StoreCall> previousWrite() {
+  public Optional<StoreCall> previousWrite() {
     return Optional.ofNullable(previousWrite);
   }
 }

@@ -9,7 +9,6 @@ import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,6 @@ final class TrafficFacts {
   private static final int FLOOD_MESSAGES_PER_CALL = 200;
 
   private static final int FLOOD_MESSAGES_PER_SECOND = 1000;
-  private static final int MIN_ROUNDS_OF_LOOP = 10;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final int MAX_LISTED_TYPES = 3;
 
@@ -39,14 +37,12 @@ final class TrafficFacts {
   }
 
   Stream<Fact> findAll() {
-    List<Optional<Fact>> facts = new ArrayList<>(List.of(findLoop().or(this::findFlood)));
+    List<Optional<Fact>> facts = new ArrayList<>(List.of(findFlood()));
     if (focus.isFullyRecorded() && focus.failingCall().isPresent()) {
       Call failing = focus.failingCall().get();
       if (focus.gravity().isAboutData()) {
         facts.add(findIsolation(failing));
         facts.add(findRepeatedDelivery());
-      } else {
-        facts.add(findTrafficWithoutProgress());
       }
       // The path of a value says more than any dropped message, so ValueFacts takes over.
       if (focus.subject().value().isEmpty()) {
@@ -65,21 +61,6 @@ final class TrafficFacts {
     return byType.values().stream()
         .sorted(Comparator.comparingInt(ofOneType -> -ofOneType.size()))
         .toList();
-  }
-
-  /**
-   * If the nodes talk to each other but never serve a client, their traffic shows how far they get.
-   */
-  private Optional<Fact> findTrafficWithoutProgress() {
-    RecordedRun run = focus.run();
-    boolean neverSucceeds =
-        run.calls().stream()
-            .filter(call -> call.request().operation().isPresent())
-            .allMatch(Call::hasFailed);
-    boolean nodesTalk = run.transcript().hasMessageBetweenNodes();
-    return neverSucceeds && nodesTalk && focus.violator().isEmpty() && run.transcript().isComplete()
-        ? Optional.of(countByType(run))
-        : Optional.empty();
   }
 
   /** Counts all messages between servers by their types, and cites one of each frequent type. */
@@ -102,45 +83,6 @@ final class TrafficFacts {
 
   private static RecordedMessage middleOf(List<RecordedMessage> messages) {
     return messages.get(messages.size() / 2);
-  }
-
-  /**
-   * Finds the data of one request that two nodes keep passing to each other while a client waits.
-   */
-  private Optional<Fact> findLoop() {
-    // Equal data of several requests, such as a counter's deltas, only looks like a loop.
-    Map<String, Long> requestCounts =
-        focus.run().calls().stream()
-            .filter(Call::hasPayload)
-            .collect(
-                Collectors.groupingBy(
-                    call -> call.request().payload().toString(), Collectors.counting()));
-    Map<String, List<RecordedMessage>> copiesByLink = new HashMap<>();
-    for (RecordedMessage message :
-        focus.isReplyMissing() ? focus.serverMessages() : List.<RecordedMessage>of()) {
-      String data = message.payload().toString();
-      if (message.request().isEmpty()
-          && message.hasArrived()
-          && requestCounts.getOrDefault(data, 0L) == 1) {
-        List<RecordedMessage> there =
-            copiesByLink.computeIfAbsent(
-                message.src() + " " + message.dest() + message.type() + data,
-                unused -> new ArrayList<>());
-        List<RecordedMessage> back =
-            copiesByLink.getOrDefault(
-                message.dest() + " " + message.src() + message.type() + data, List.of());
-        there.add(message);
-        if (Math.min(there.size(), back.size()) >= MIN_ROUNDS_OF_LOOP) {
-          long count = focus.serverMessages().stream().filter(message::hasContentOf).count();
-          String sentence =
-              "%s and %s passed this %s back and forth, and the nodes sent at least %d copies of it."
-                  .formatted(message.src(), message.dest(), message.type(), count);
-          return Optional.of(
-              Fact.of(Kind.FLOOD, sentence, there.get(0), back.get(0), there.get(1)));
-        }
-      }
-    }
-    return Optional.empty();
   }
 
   private Optional<Fact> findFlood() {
@@ -177,44 +119,21 @@ final class TrafficFacts {
     return Fact.of(Kind.FLOOD, sentence, example).withContext(example.exchange());
   }
 
-  /** Finds nodes that never communicated, or a node that replied from its memory alone. */
+  /** Finds nodes that never communicated, although the anomaly involves several of them. */
   private Optional<Fact> findIsolation(Call failing) {
     boolean involvesOtherNode =
         focus.calls().stream().anyMatch(call -> !call.node().equals(failing.node()));
-    if (focus.serverMessages().isEmpty()) {
-      // The result of a lone call without data, such as a sum, depends on the writes at all nodes.
-      boolean involvesAllNodes =
-          focus.calls().size() == 1 && !failing.hasPayload() && focus.run().hasSeveralNodes();
-      // Nodes can answer requests without data, such as those for IDs, each on its own.
-      boolean sharesData =
-          focus.run().calls().stream().anyMatch(call -> call.isOfMainPhase() && call.hasPayload());
-      String sentence = "Until then, no node had sent a message to another node or to a store.";
-      return sharesData && (involvesOtherNode || involvesAllNodes)
-          ? Optional.of(
-              Fact.of(Kind.NO_COMMUNICATION, sentence, failing.reply().orElse(failing.request())))
-          : Optional.empty();
-    }
-    // A replica that learns by gossip always answers alone, and the path of its value says more.
-    boolean isNotable =
-        focus.serverMessages().stream().anyMatch(RecordedMessage::isToService)
-            || focus.calls().stream().anyMatch(focus::receivesReplyDuring)
-            || (involvesOtherNode && focus.gravity() == Gravity.WRONG_DATA);
-    boolean receivedAny =
-        focus.serverMessages().stream()
-            .anyMatch(
-                message ->
-                    failing.endsAfterArrivalOf(message)
-                        && !message.arrivedBefore(failing.request()));
-    return failing
-        .reply()
-        .filter(reply -> isNotable && !receivedAny && reply.src().equals(failing.node()))
-        .map(
-            reply ->
-                Fact.of(
-                    Kind.ANSWERED_ALONE,
-                    "%s received no message from a store or a peer between the %s and this reply."
-                        .formatted(failing.node(), failing.type()),
-                    reply));
+    // The result of a lone call without data, such as a sum, depends on the writes at all nodes.
+    boolean involvesAllNodes =
+        focus.calls().size() == 1 && !failing.hasPayload() && focus.run().hasSeveralNodes();
+    // Nodes can answer requests without data, such as those for IDs, each on its own.
+    boolean sharesData =
+        focus.run().calls().stream().anyMatch(call -> call.isOfMainPhase() && call.hasPayload());
+    String sentence = "Until then, no node had sent a message to another node or to a store.";
+    return focus.serverMessages().isEmpty() && sharesData && (involvesOtherNode || involvesAllNodes)
+        ? Optional.of(
+            Fact.of(Kind.NO_COMMUNICATION, sentence, failing.reply().orElse(failing.request())))
+        : Optional.empty();
   }
 
   /**

@@ -34,7 +34,7 @@ final class ValueFacts {
     Call failing = focus.failingCall().get();
     Optional<Fact> aboutValue = Optional.empty();
     if (subject.value().isPresent() && focus.isFullyRecorded()) {
-      aboutValue = path.target().flatMap(this::followValue).or(() -> findRefusedSource(failing));
+      aboutValue = path.target().flatMap(this::followValue);
     }
     Optional<Fact> kill = findKill(failing);
     // That a killed node once had the value says nothing more.
@@ -75,26 +75,6 @@ final class ValueFacts {
       }
     }
     return Optional.empty();
-  }
-
-  private Optional<Fact> findRefusedSource(Call failing) {
-    return focus.calls().stream()
-        .filter(unused -> failing.reply().filter(subject::isPairedIn).isPresent())
-        .filter(call -> !call.equals(failing) && subject.isPairedIn(call.request()))
-        .filter(call -> call.request().operation().filter(sent -> sent.isRefused()).isPresent())
-        .flatMap(call -> call.reply().stream())
-        .findFirst()
-        .map(
-            refusal ->
-                Fact.of(
-                    Kind.REFUSED_VALUE_RETURNED,
-                    "%s refused a request for %s with a definite error, but the later %s of %s contains it."
-                        .formatted(
-                            refusal.src(),
-                            subject.describe(),
-                            failing.reply().orElseThrow().type(),
-                            failing.node()),
-                    refusal));
   }
 
   /** Says how far a value came on its way to a node whose reply lacks it. */
@@ -194,6 +174,10 @@ final class ValueFacts {
             .filter(message -> message.dest().equals(node) && target.endsAfter(message))
             .toList();
     if (addressed.isEmpty()) {
+      // A value that is in a store need not be sent to any node.
+      if (path.carriers().stream().anyMatch(RecordedMessage::isToService)) {
+        return Optional.empty();
+      }
       String messages = path.carriers().isEmpty() ? "between servers" : "from a server to " + node;
       String sentence =
           "%s, no message %s contained %s.".formatted(since, messages, path.describeValue());

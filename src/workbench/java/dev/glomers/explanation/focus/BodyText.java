@@ -137,9 +137,10 @@ public final class BodyText {
     List<JsonTree> element = List.of(container.get(index));
     boolean hasValue = subject.value().stream().anyMatch(value -> Subject.contains(element, value));
     boolean hasKey = subject.hasKeyIn(element);
-    // In a row such as ["r",key,value], the key comes first.
+    // In a row such as ["r",key,value], the key comes first. Within a log, the offset does.
     List<Long> numbers = container.get(index).integers();
-    boolean beginsWithKey = numbers.indexOf(subject.key().orElse(Long.MIN_VALUE)) == 0;
+    long leader = subject.key().orElse(subject.value().orElse(Long.MIN_VALUE));
+    boolean beginsWithKey = numbers.indexOf(leader) == 0;
     return (isNamedByKey(container, index) || beginsWithKey ? 4 : 0)
         + (hasKey ? 2 : 0)
         + (hasValue ? 1 : 0);

@@ -224,13 +224,6 @@ public final class Focus {
         .toList();
   }
 
-  /** Returns whether a call's node sent a request during the call, and had its reply in time. */
-  public boolean receivesReplyDuring(Call call) {
-    return messagesDuring(call).stream()
-        .filter(message -> message.src().equals(call.node()))
-        .anyMatch(request -> request.reply().filter(call::endsAfterArrivalOf).isPresent());
-  }
-
   /** Returns whether the node had no other client's request to serve during a call. */
   public boolean isOnlyOpenCall(Call call) {
     return run.calls().stream()

@@ -62,7 +62,9 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("ended", BROKEN_PROTOCOL, AT_ONCE)
           .meaning("A node's process exited although no fault had killed it.")
-          .basis(ONLY_MESSAGES)
+          .basis(
+              new Requirement(
+                  Source.maelstromCode("process.clj"), "Do not crash or exit during the test."))
           .checkedByMaelstrom()
           .declare();
 
