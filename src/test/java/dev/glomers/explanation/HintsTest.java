@@ -45,7 +45,6 @@ class HintsTest {
           COUNTER_TRUSTS_STALE_READS      | from the past
           COUNTER_STORES_THE_DELTA        | Build the new value
           COUNTER_FORWARDS_MISSING_KEY    | until it is written
-          OWNED_LOG_FORWARDS_TWICE        | idempotent
           GOSSIPS_ONCE                    | retry until
           COUNTER_SENDS_DELTAS_ONCE       | retry until
           WAITS_FOR_PEER_WITHOUT_TIMEOUT  | must not depend

@@ -90,6 +90,17 @@ class SliceTest {
   }
 
   @Test
+  void duplicateShowsBothCopiesOfTheForwardedRequest() throws IOException {
+    Bug bug = LogBug.OWNED_LOG_FORWARDS_TWICE;
+
+    String rows =
+        new Exposures("explanations")
+            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+
+    assertThat(rows).containsPattern("(n\\d → n\\d send .*\n)\\1");
+  }
+
+  @Test
   void overwriteStandsBelowItsVictimEvenIfItWasSentFirst() {
     Bug bug = CounterBug.COUNTER_STORES_ITS_OWN_TOTAL;
     OfficialTest test =

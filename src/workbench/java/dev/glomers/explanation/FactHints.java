@@ -153,10 +153,6 @@ final class FactHints {
               shows(Symptom.LOSS, Symptom.OMISSION, Symptom.COLLISION),
               "Build the new value from the value that the key holds.");
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
-      case DELIVERED_TWICE ->
-          when(
-              shows(Symptom.WRONG_RESULT) && mayHaveAppliedTwice(fact),
-              "A retry can arrive twice, so its handler must be idempotent.");
       case VALUE_DROPPED -> when(shows(Symptom.LOSS), RETRY);
       case DROPPED_FOR_GOOD ->
           shows(Symptom.FAILED_CALL)
@@ -221,19 +217,6 @@ final class FactHints {
 
   private static boolean isCasConflict(RecordedMessage reply) {
     return isFromStore(reply) && reply.isError(ErrorCode.PRECONDITION_FAILED);
-  }
-
-  /**
-   * Returns whether both copies of a request may have taken effect: they got different replies, or
-   * the wrong result is no single value but an aggregate such as a sum.
-   */
-  private boolean mayHaveAppliedTwice(Fact fact) {
-    List<RecordedMessage> replies =
-        fact.messageIds().stream()
-            .flatMap(id -> focus.run().message(id).flatMap(RecordedMessage::reply).stream())
-            .toList();
-    return isAboutAggregate(focus)
-        || replies.stream().anyMatch(reply -> !reply.hasContentOf(replies.get(0)));
   }
 
   /**

@@ -59,9 +59,6 @@ public record Fact(
     /** A node's error reply has the same code as an error that it had just received. */
     ERROR_PASSED_ON,
 
-    /** A node received the same request twice, because the first reply did not arrive in time. */
-    DELIVERED_TWICE,
-
     /** The network dropped every message that had the value for the failing node. */
     VALUE_DROPPED,
 

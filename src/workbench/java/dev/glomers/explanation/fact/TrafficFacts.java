@@ -6,7 +6,6 @@ import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
-import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -42,7 +41,6 @@ final class TrafficFacts {
       Call failing = focus.failingCall().get();
       if (focus.gravity().isAboutData()) {
         facts.add(findIsolation(failing));
-        facts.add(findRepeatedDelivery());
       }
       // The path of a value says more than any dropped message, so ValueFacts takes over.
       if (focus.subject().value().isEmpty()) {
@@ -134,46 +132,6 @@ final class TrafficFacts {
         ? Optional.of(
             Fact.of(Kind.NO_COMMUNICATION, sentence, failing.reply().orElse(failing.request())))
         : Optional.empty();
-  }
-
-  /**
-   * Finds a request that a node received again before its sender had the reply to the first. A
-   * repetition at the failing node is preferred.
-   */
-  private Optional<Fact> findRepeatedDelivery() {
-    if (focus.gravity() != Gravity.WRONG_DATA) {
-      return Optional.empty();
-    }
-    List<RecordedMessage> toFailingNode =
-        focus.serverMessages().stream()
-            .filter(message -> focus.failingNode().equals(Optional.of(message.dest())))
-            .toList();
-    return findRepeatedDeliveryAmong(toFailingNode)
-        .or(() -> findRepeatedDeliveryAmong(focus.serverMessages()));
-  }
-
-  private Optional<Fact> findRepeatedDeliveryAmong(List<RecordedMessage> messages) {
-    Map<String, RecordedMessage> firstByContent = new LinkedHashMap<>();
-    for (RecordedMessage message : messages) {
-      boolean isRelevant =
-          message.hasArrived()
-              && message.isRequest()
-              && !message.isToService()
-              && focus.subject().isCarriedBy(message);
-      RecordedMessage first =
-          isRelevant
-              ? firstByContent.putIfAbsent(
-                  message.src() + message.dest() + message.type() + message.payload(), message)
-              : null;
-      if (first != null && first.reply().filter(reply -> reply.arrivedBefore(message)).isEmpty()) {
-        String sentence =
-            "%s received the same %s from %s more than once."
-                .formatted(message.dest(), message.type(), message.src());
-        return Optional.of(
-            Fact.of(Kind.DELIVERED_TWICE, sentence, first, message).withContext(first.exchange()));
-      }
-    }
-    return Optional.empty();
   }
 
   /**
