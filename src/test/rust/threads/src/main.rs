@@ -22,7 +22,7 @@ fn next_id(counter: &Mutex<u64>, bug: &str) -> u64 {
     match bug {
         "race" => {
             drop(guard);
-            *counter.lock().unwrap() = id + 1;
+            *counter.lock().unwrap() = id + 1; // locks again
         }
         "deadlock" => mem::forget(guard),
         "thread-panic" => panic!("planted"),

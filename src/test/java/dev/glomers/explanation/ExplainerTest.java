@@ -10,6 +10,7 @@ import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
@@ -17,6 +18,7 @@ import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.workload.Runs;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ExplainerTest {
@@ -45,6 +47,38 @@ class ExplainerTest {
 
     assertThat(longer.factKinds()).isNotEmpty().isEqualTo(shorter.factKinds());
     assertThat(longer.rows()).hasSameSizeAs(shorter.rows());
+  }
+
+  @Test
+  void lateMessageSaysWhyItWasLate() {
+    Bug bug = CounterBug.COUNTER_WRITES_BACK_ITS_READS;
+    OfficialTest test = bug.test().but().nemesis(List.of()).timeLimit(3).build();
+
+    assertThat(texts(explain(bug, test.but().latency(1000).latencyDist("exponential"))))
+        .anyMatch(text -> text.endsWith("only now: the network queued it behind a slower message"));
+    assertThat(textsOfSeveralSeeds(bug, test.but().with(TestOption.JITTER, 100)))
+        .anyMatch(text -> text.endsWith("only now: jitter held it back"));
+    assertThat(textsOfSeveralSeeds(bug, test.but().with(TestOption.STALLS, 100)))
+        .anyMatch(text -> text.endsWith("only now: its sender stalled"));
+  }
+
+  /** A short delay is shown only if it reorders the rows, which it does not in every run. */
+  private static List<String> textsOfSeveralSeeds(Bug bug, OfficialTest.Builder test) {
+    Simulation simulation = bug.simulation(test.timeLimit(1).build());
+    return IntStream.rangeClosed(1, 10)
+        .boxed()
+        .flatMap(seed -> Explainer.explain(simulation, seed, bug.limits()).stream())
+        .flatMap(explanation -> texts(explanation).stream())
+        .toList();
+  }
+
+  @Test
+  void ordinaryLatencyAddsNoRow() {
+    Bug bug = CounterBug.COUNTER_WRITES_BACK_ITS_READS;
+
+    assertThat(explain(bug, bug.test().but().timeLimit(3).latency(100)).rows())
+        .isNotEmpty()
+        .noneMatch(Row.Note.class::isInstance);
   }
 
   /** One add and one stale read lose an add too, but they would hide the missing cas. */

@@ -219,11 +219,7 @@ public final class Explainer {
       List<SourceLine> ofViolation, List<Wait> waits, List<Row> rows) {
     List<SourceLine> lines = new ArrayList<>(ofViolation);
     waits.forEach(wait -> lines.addAll(wait.stack()));
-    for (Row row : rows) {
-      if (row instanceof Row.Message message) {
-        lines.addAll(message.stack());
-      }
-    }
+    rows.forEach(row -> lines.addAll(row.stack()));
     return lines.stream()
         .distinct()
         .sorted(Comparator.comparing(SourceLine::path).thenComparing(SourceLine::number))

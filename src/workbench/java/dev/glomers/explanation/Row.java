@@ -12,6 +12,11 @@ public sealed interface Row {
   /** Describes the row without its time and its source lines. */
   String text();
 
+  /** Returns the source lines that the row cites, innermost first. */
+  default List<SourceLine> stack() {
+    return List.of();
+  }
+
   /**
    * A message.
    *
@@ -52,6 +57,9 @@ public sealed interface Row {
       return marks.toString();
     }
   }
+
+  /** A late delivery to a node or a client, or a preemption inside a node. */
+  record Note(long timeNanos, String node, String text, List<SourceLine> stack) implements Row {}
 
   /** The start or the end of a fault of the network. */
   record FaultEdge(Transcript.FaultEvent event) implements Row {

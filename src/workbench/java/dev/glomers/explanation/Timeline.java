@@ -9,6 +9,7 @@ import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.Preemption;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ final class Timeline {
   private static final int MIN_LABEL_LENGTH = 34;
   private static final int MAX_CHANGED_FIELDS = 4;
 
-  /** The most rows for faults, and the most rows for kills and pauses. The latest are kept. */
+  /** The most rows each for faults, for kills and pauses, and for delays. The latest are kept. */
   private static final int MAX_EVENTS_OF_A_KIND = 4;
 
   private static final Map<String, String> TRANSITION_TEXTS =
@@ -53,6 +54,13 @@ final class Timeline {
     Timeline timeline = new Timeline(focus, messages, facts);
     List<Row> rows = new ArrayList<>(latest(timeline.faultRows()));
     rows.addAll(latest(timeline.nodeRows()));
+    rows.addAll(
+        latest(
+            messages.stream().filter(timeline::arrivedLate).map(Timeline::toArrivalRow).toList()));
+    Preemption.mostRelevant(focus.run().transcript().preemptions(), timeline::relevanceOf).stream()
+        .map(timeline::toNote)
+        .distinct()
+        .forEach(rows::add);
     messages.stream()
         .sorted(Comparator.comparingLong(message -> timeline.anchorOf(message).id()))
         .forEachOrdered(message -> rows.add(timeline.toRow(message)));
@@ -151,6 +159,51 @@ final class Timeline {
         focus.evidence() instanceof ProtocolViolation violation
             && violation.closedClient().filter(message.src()::equals).isPresent();
     return needsReply && lacksReply && !isReplyLate ? "NO REPLY" : "";
+  }
+
+  private static Row toArrivalRow(RecordedMessage late) {
+    String text =
+        nameOf(late) + " reaches " + late.dest() + " only now: " + late.longestDelay().reason();
+    return new Row.Note(late.arrivedNanos(), late.dest(), text, List.of());
+  }
+
+  private boolean arrivedLate(RecordedMessage message) {
+    boolean wasOvertaken =
+        messages.stream()
+            .filter(other -> other.dest().equals(message.dest()) && other.id() > message.id())
+            .anyMatch(other -> other.arrivedNanos() < message.arrivedNanos());
+    return message.hasArrived() && message.longestDelay().isNotable(wasOvertaken);
+  }
+
+  /** Ranks a preemption from 0, if it is unrelated, to 4, if both of its handlers matter. */
+  private int relevanceOf(Preemption preemption) {
+    if (focus.evidence() instanceof ProtocolViolation.Exited exit) {
+      boolean followsRows =
+          messages.stream().allMatch(shown -> shown.sentNanos() <= preemption.timeNanos());
+      return preemption.node().equals(exit.node()) && followsRows ? 1 : 0;
+    }
+    Optional<RecordedMessage> cause = focus.run().message(preemption.origin().causeId());
+    boolean isShown = cause.filter(messages::contains).isPresent();
+    if (messages.stream().anyMatch(shown -> preemption.overtakerIds().contains(shown.id()))) {
+      // The slice has the clients' requests that matter, but it may lack a peer's message.
+      return cause.map(handled -> isShown || !handled.isFromClient() ? 4 : 2).orElse(3);
+    }
+    boolean precedesRow =
+        messages.stream().anyMatch(shown -> preemption.isAt(shown.src(), shown.sentNanos()));
+    return isShown || (cause.isEmpty() && precedesRow) ? 1 : 0;
+  }
+
+  private Row toNote(Preemption preemption) {
+    String text =
+        preemption.describe(
+            id -> focus.run().message(id).map(Timeline::nameOf),
+            id -> focus.violator().isEmpty() && messages.stream().anyMatch(row -> row.id() == id));
+    return new Row.Note(
+        preemption.timeNanos(), preemption.node(), text, preemption.origin().stack());
+  }
+
+  private static String nameOf(RecordedMessage message) {
+    return message.src() + "'s " + message.type();
   }
 
   /** Returns the start of each fault that dropped a message, and its end if that came in time. */

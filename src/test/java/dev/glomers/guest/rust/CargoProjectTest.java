@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Row;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.guest.wasm.WasmPlatform;
 import dev.glomers.guest.wasm.engine.NodeJs;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -30,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds the nodes in {@code src/test/rust}, and runs them in the simulator. */
 @Requires({Tool.RUST, Tool.NODE_WITH_THREADS})
@@ -89,6 +94,19 @@ class CargoProjectTest {
     assertThat(run(PREEMPTED_IDS, "race").anomalies())
         .extracting(Anomaly::kind)
         .contains("duplicate");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"preemption", "interleaving"})
+  void raceIsExplainedByThePreemptionBetweenTwoLocks(String fault) throws IOException {
+    Transcript transcript = new Transcript();
+    Run run = run(threads, PREEMPTED_IDS.but().nemesis(List.of(fault)).build(), "race", transcript);
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().rows())
+        .filteredOn(
+            row -> row.text().matches("n\\d preempts c\\d+'s generate and runs c\\d+'s generate"))
+        .flatExtracting(Row::stack)
+        .contains(lineThat("locks again"));
   }
 
   @Test

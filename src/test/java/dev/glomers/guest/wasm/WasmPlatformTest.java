@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.SourceFiles;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.guest.wasm.engine.NodeJs;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
@@ -269,6 +272,21 @@ class WasmPlatformTest {
   }
 
   @Test
+  void raceIsExplainedByThePreemptionAfterTheUnlock() throws IOException {
+    Simulation simulation = simulation(INTERLEAVED_IDS, shared("read-after-unlock"));
+
+    assertThat(preemptedLines(simulation, 1)).contains("s.mu.Unlock()");
+  }
+
+  private static List<String> preemptedLines(Simulation simulation, long seed) {
+    return Explainer.explain(simulation, seed, Figures.NONE).orElseThrow().rows().stream()
+        .filter(row -> row.text().matches("n0 preempts c\\d+'s \\w+ and runs c\\d+'s \\w+"))
+        .flatMap(row -> row.stack().stream().limit(1))
+        .map(line -> SourceFiles.read(line).orElseThrow().strip())
+        .toList();
+  }
+
+  @Test
   void correctNodeWithstandsInterleaving() throws IOException {
     Run run = simulation(INTERLEAVED_IDS, shared("spinlock")).run(1);
     assertThat(run.anomalies()).isEmpty();
@@ -285,6 +303,7 @@ class WasmPlatformTest {
             .orElseThrow();
     assertThat(failed.anomalies().toString()).contains("concurrent map");
     assertThat(simulation.run(failed.seed()).anomalies()).isEqualTo(failed.anomalies());
+    assertThat(preemptedLines(simulation, failed.seed())).anyMatch(line -> line.contains("] = "));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.glomers.protocol.Message;
 import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.PacketDelay;
 import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +48,7 @@ public final class RecordedMessage {
   private @Nullable Message decoded;
 
   private List<FieldChange> changedFields = List.of();
+  private PacketDelay longestDelay = PacketDelay.NONE;
 
   RecordedMessage(
       Packet packet,
@@ -64,6 +66,14 @@ public final class RecordedMessage {
   void markArrived(long timeNanos, long sentCount) {
     arrivedNanos = timeNanos;
     sentCountAtArrival = sentCount;
+  }
+
+  void markDelayed(PacketDelay delay) {
+    longestDelay = delay.nanos() > longestDelay.nanos() ? delay : longestDelay;
+  }
+
+  public PacketDelay longestDelay() {
+    return longestDelay;
   }
 
   void markHandled(List<FieldChange> changes) {

@@ -5,6 +5,8 @@ import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.LibraryLog;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.PacketDelay;
+import dev.glomers.simulation.network.Preemption;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Operation;
@@ -57,6 +59,7 @@ public final class Transcript implements Trace {
 
   private final List<FaultEvent> faultEvents = new ArrayList<>();
   private final List<Transition> transitions = new ArrayList<>();
+  private final List<Preemption> preemptions = new ArrayList<>();
   private final List<LogEntry> log = new ArrayList<>();
   private final List<LogEntry> errors = new ArrayList<>();
   private final Map<String, ThreadDump> threadDumps = new TreeMap<>();
@@ -177,6 +180,20 @@ public final class Transcript implements Trace {
   }
 
   @Override
+  public void delayed(long timeNanos, Packet packet, PacketDelay delay) {
+    if (packet.id() < messages.size()) {
+      messages.get((int) packet.id()).markDelayed(delay);
+    }
+  }
+
+  @Override
+  public void preempted(Preemption preemption) {
+    if (isComplete()) {
+      preemptions.add(preemption);
+    }
+  }
+
+  @Override
   public void dropped(long timeNanos, Packet packet, String reason) {
     if (packet.id() < messages.size()) {
       messages.get((int) packet.id()).markDropped(timeNanos, reason);
@@ -253,6 +270,10 @@ public final class Transcript implements Trace {
 
   public List<Transition> transitions() {
     return transitions;
+  }
+
+  public List<Preemption> preemptions() {
+    return preemptions;
   }
 
   public List<LogEntry> log() {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.Observations;
+import dev.glomers.guest.wasm.TimeSlice;
+import dev.glomers.guest.wasm.TimeSlice.End;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
@@ -17,13 +19,15 @@ import java.util.Queue;
 
 /**
  * Reads what {@code go-observer.mjs} reports about one incarnation of a simulated Go node. A report
- * is a JSON object with three lists:
+ * is a JSON object with four lists:
  *
  * <ul>
  *   <li>{@code newStacks}: the stacks that no earlier report had. They are numbered from 0.
  *   <li>{@code writers}: a goroutine for each line that the step has written to stdout.
  *   <li>{@code goroutines}: the goroutine that has exited, or all goroutines after a dump. A dump
  *       also has the handlers that sent nothing, in the state {@code returned}.
+ *   <li>{@code slices}: the step's time slices, if a fault preempts goroutines. Each has a {@code
+ *       thread}, a {@code cause}, and a {@code stack} if it has ended in a preemption.
  * </ul>
  *
  * <p>A goroutine has the number of its {@code stack}, its {@code state}, and as its {@code cause}
@@ -50,6 +54,7 @@ final class ObserverReports implements Observations {
   private final Queue<JsonNode> writers = new ArrayDeque<>();
 
   private final List<JsonNode> goroutines = new ArrayList<>();
+  private final List<TimeSlice> slices = new ArrayList<>();
 
   ObserverReports(GoSourceTree sources) {
     this.sources = sources;
@@ -62,6 +67,7 @@ final class ObserverReports implements Observations {
 
   @Override
   public void addReport(String json) {
+    slices.clear();
     if (json.isEmpty()) {
       return;
     }
@@ -73,9 +79,25 @@ final class ObserverReports implements Observations {
       report.path("newStacks").forEach(this::addStack);
       report.path("writers").forEach(writers::add);
       report.path("goroutines").forEach(goroutines::add);
+      report.path("slices").forEach(slice -> slices.add(toTimeSlice(slice)));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private TimeSlice toTimeSlice(JsonNode slice) {
+    int thread = slice.path("thread").asInt();
+    if (!slice.has("stack")) {
+      return new TimeSlice(thread, End.VOLUNTARY, new Origin(causeOf(slice), List.of()));
+    }
+    GoStack stack = stackOf(slice).stack();
+    End end = stack.isInPlumbing() ? End.IN_PLUMBING : End.IN_LOGIC;
+    return new TimeSlice(thread, end, new Origin(causeOf(slice), stack.ownLines()));
+  }
+
+  @Override
+  public List<TimeSlice> timeSlices() {
+    return slices;
   }
 
   private void addStack(JsonNode json) {

@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 public final class RustModule implements WasmLanguage {
   /** The resources that adapt an engine to Rust. */
   public static final List<String> ADAPTER_SCRIPTS =
-      List.of("/dev/glomers/guest/rust/adapter.mjs", "/dev/glomers/guest/rust/rust-observer.mjs");
+      List.of(
+          "/dev/glomers/guest/rust/adapter.mjs",
+          "/dev/glomers/guest/rust/rust-causes.mjs",
+          "/dev/glomers/guest/rust/rust-observer.mjs");
 
   /** Tells a user how a correct program can fail only as a module. */
   public static final String DIFFERENCES =

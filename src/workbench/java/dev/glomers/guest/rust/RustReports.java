@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.Observations;
+import dev.glomers.guest.wasm.TimeSlice;
+import dev.glomers.guest.wasm.TimeSlice.End;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
@@ -25,6 +27,9 @@ import java.util.Queue;
  *   <li>{@code newStacks}: the stacks that no earlier report had, which are numbered from 0. A
  *       frame is the index of a function and an offset in the module.
  *   <li>{@code writers}: the number of a stack for each line that the step has written to stdout.
+ *   <li>{@code slices}: the step's time slices, if a fault preempts threads. Each has a {@code
+ *       thread}, the number of a line of stdin as its {@code cause} if that is known, and a {@code
+ *       stack} if it has ended in a preemption.
  *   <li>{@code blocked}: after a dump, the number of each blocked thread's stack.
  *   <li>{@code end}: the {@code stack} on which the guest has ended, and {@code isMainThread}.
  * </ul>
@@ -37,8 +42,16 @@ final class RustReports implements Observations {
   private final Queue<RustStack> writers = new ArrayDeque<>();
   private JsonNode latest = MissingNode.getInstance();
 
+  /** The ID of the packet in each line of stdin. */
+  private final List<Long> inputIds = new ArrayList<>();
+
   RustReports(RustSymbols symbols) {
     this.symbols = symbols;
+  }
+
+  @Override
+  public void addInput(long packetId) {
+    inputIds.add(packetId);
   }
 
   @Override
@@ -65,6 +78,24 @@ final class RustReports implements Observations {
     return Optional.ofNullable(writers.poll())
         .map(stack -> line.defect() == null ? stack.sendingLines() : stack.ownLines())
         .map(lines -> new Origin(Origin.NO_CAUSE, lines));
+  }
+
+  @Override
+  public List<TimeSlice> timeSlices() {
+    List<TimeSlice> slices = new ArrayList<>();
+    latest.path("slices").forEach(slice -> slices.add(toTimeSlice(slice)));
+    return slices;
+  }
+
+  private TimeSlice toTimeSlice(JsonNode slice) {
+    int thread = slice.path("thread").asInt();
+    long causeId = slice.has("cause") ? inputIds.get(slice.path("cause").asInt()) : Origin.NO_CAUSE;
+    if (!slice.has("stack")) {
+      return new TimeSlice(thread, End.VOLUNTARY, new Origin(causeId, List.of()));
+    }
+    RustStack stack = stacks.get(slice.path("stack").asInt());
+    End end = stack.isInPlumbing() ? End.IN_PLUMBING : End.IN_LOGIC;
+    return new TimeSlice(thread, end, new Origin(causeId, stack.ownLines()));
   }
 
   @Override

@@ -27,6 +27,11 @@ public interface Observations {
     return Optional.empty();
   }
 
+  /** Returns the time slices in the latest report. It has none unless a fault preempts threads. */
+  default List<TimeSlice> timeSlices() {
+    return List.of();
+  }
+
   /** Returns the lines of the call that has ended the program. */
   default List<SourceLine> linesOfExit() {
     return List.of();

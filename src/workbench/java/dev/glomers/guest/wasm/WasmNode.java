@@ -124,6 +124,10 @@ final class WasmNode extends ProgramNode {
       WasmLimits.checkExit(id(), result, excerpt, language.limits());
       WasmLimits.checkPanic(id(), result, excerpt, guest.observations);
     }
+    if (world.recordsOrigins() && result.preemptionCount() > 0) {
+      TimeSlice.findPreemptions(nowNanos(), id(), guest.observations.timeSlices())
+          .forEach(world.trace()::preempted);
+    }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
       Fault fault = request.interleaves() ? Fault.INTERLEAVING : Fault.PREEMPTION;

@@ -66,6 +66,8 @@ final class Lanes {
         names.add(message.dest());
       } else if (row instanceof Row.NodeEvent event) {
         names.add(event.node());
+      } else if (row instanceof Row.Note note) {
+        names.add(note.node());
       }
     }
     // Comparing the lengths puts n9 before n10.

@@ -58,6 +58,8 @@ final class MessageChart {
         drawFaultEdge(edge);
       } else if (row instanceof Row.NodeEvent event) {
         drawNodeEvent(event);
+      } else if (row instanceof Row.Note note) {
+        drawNote(note);
       }
     }
     List.copyOf(bandTops.keySet()).forEach(this::endBand);
@@ -86,8 +88,8 @@ final class MessageChart {
   private static int widestStack(List<Row> rows) {
     int widest = 0;
     for (Row row : rows) {
-      if (row instanceof Row.Message message && !message.stack().isEmpty()) {
-        widest = Math.max(widest, FONT.widthOf(SourceLine.describe(message.stack())) + GAP);
+      if (!row.stack().isEmpty()) {
+        widest = Math.max(widest, FONT.widthOf(SourceLine.describe(row.stack())) + GAP);
       }
     }
     return widest;
@@ -212,6 +214,16 @@ final class MessageChart {
     if (top != null) {
       background.box("band", left - 4, top, right() - left + 8, y - top, 4);
     }
+  }
+
+  private void drawNote(Row.Note note) {
+    int labelLeft = lanes.positionOf(note.node()) + GAP;
+    drawTime(note);
+    if (!note.stack().isEmpty()) {
+      drawSourceLines(SourceLine.describe(note.stack()), labelLeft);
+    }
+    drawBetweenLanes(note.text(), "bad", labelLeft, 0);
+    y += ROW_GAP;
   }
 
   private void drawNodeEvent(Row.NodeEvent event) {

@@ -73,7 +73,8 @@ public final class ExplanationPrinter {
           lines.addAll(layout.wrap(stateIndent, stateIndent.length() + 2, change));
         }
       } else {
-        lines.addAll(layout.wrap(prefix, prefix.length() + 3, "-- " + row.text()));
+        List<String> text = layout.wrap(prefix, prefix.length() + 3, "-- " + row.text());
+        lines.addAll(withStack(text, row.stack()));
       }
     }
     return lines;

@@ -73,6 +73,13 @@ public final class Network {
    */
   public record ClosedClient(String lastRequestType, boolean timedOut, long timeoutMillis) {}
 
+  /**
+   * The time that a message spends in the network.
+   *
+   * @param extraNanos the time that a fault or a slow start adds to the latency
+   */
+  private record Transit(long latencyNanos, long extraNanos) {}
+
   public Network(
       Clock clock,
       LatencyDistribution latency,
@@ -144,7 +151,8 @@ public final class Network {
   public void send(String src, String dest, byte[] line) {
     messageCount++;
     if (Packet.isClient(src) || Packet.isClient(dest)) {
-      enqueue(src, dest, line, Packet.isClient(src) ? requestDelayNanos.applyAsLong(dest) : 0);
+      long extraNanos = Packet.isClient(src) ? requestDelayNanos.applyAsLong(dest) : 0;
+      enqueue(src, dest, line, new Transit(0, extraNanos));
     } else {
       serverMessageCount++;
       sendBetweenServers(src, dest, line);
@@ -163,13 +171,13 @@ public final class Network {
       drop(createPacket(src, dest, line, clock.nowNanos()), betweenNodes ? "loss" : "service-loss");
     } else if (betweenNodes) {
       boolean duplicated = strikes(Hazard.DUPLICATION, messageRandom);
-      enqueue(src, dest, line, drawNodeToNodeDelayNanos(messageRandom));
+      enqueue(src, dest, line, drawNodeToNodeTransit(messageRandom));
       if (duplicated) {
         faults.countEffect("duplication: duplicated");
-        enqueue(src, dest, line, drawNodeToNodeDelayNanos(messageRandom));
+        enqueue(src, dest, line, drawNodeToNodeTransit(messageRandom));
       }
     } else {
-      enqueue(src, dest, line, drawLatencyNanos(messageRandom));
+      enqueue(src, dest, line, drawTransit(messageRandom));
     }
   }
 
@@ -178,7 +186,7 @@ public final class Network {
   }
 
   /** Draws the delay of a message between nodes: its latency, plus any delay for reordering. */
-  private long drawNodeToNodeDelayNanos(SplittableRandom messageRandom) {
+  private Transit drawNodeToNodeTransit(SplittableRandom messageRandom) {
     boolean reordered = strikes(Hazard.REORDERING, messageRandom);
     // This draw is made even if it is not needed, so that the latency does not depend on the fault.
     double fraction = messageRandom.nextDouble();
@@ -187,27 +195,34 @@ public final class Network {
       faults.countEffect("reordering: delayed");
       reorderingNanos = (long) (fraction * faults.maxDelayNanos(Delay.REORDERING));
     }
-    return reorderingNanos + drawLatencyNanos(messageRandom);
+    Transit transit = drawTransit(messageRandom);
+    return new Transit(transit.latencyNanos(), transit.extraNanos() + reorderingNanos);
   }
 
   /** Draws the latency of a message between servers, including any active latency spike. */
-  private long drawLatencyNanos(SplittableRandom messageRandom) {
+  private Transit drawTransit(SplittableRandom messageRandom) {
     long maxSpikeNanos = faults.maxDelayNanos(Delay.LATENCY_SPIKE);
     if (maxSpikeNanos > 0) {
       faults.countEffect("latency: delayed");
     }
     long spikeNanos = (long) (messageRandom.nextDouble() * maxSpikeNanos);
-    return spikeNanos + latency.drawNanos(messageRandom);
+    return new Transit(latency.drawNanos(messageRandom), spikeNanos);
   }
 
-  private void enqueue(String src, String dest, byte[] line, long delayNanos) {
+  private void enqueue(String src, String dest, byte[] line, Transit transit) {
     // A real clock moves on while this method runs, so only absolute times keep the order.
     long nowNanos = clock.nowNanos();
-    long departureNanos = jitter == null ? nowNanos : jitter.drawDepartureNanos(src, nowNanos);
-    if (stalls != null) {
-      departureNanos = stalls.drawDepartureNanos(src, departureNanos);
-    }
-    Packet packet = createPacket(src, dest, line, departureNanos + delayNanos);
+    long readyNanos = jitter == null ? nowNanos : jitter.drawDepartureNanos(src, nowNanos);
+    long departureNanos = stalls == null ? readyNanos : stalls.drawDepartureNanos(src, readyNanos);
+    Packet packet =
+        createPacket(
+            src, dest, line, departureNanos + transit.latencyNanos() + transit.extraNanos());
+    traceDelay(packet, readyNanos - nowNanos, "jitter held it back");
+    traceDelay(packet, departureNanos - readyNanos, "its sender stalled");
+    traceDelay(
+        packet,
+        transit.extraNanos(),
+        Packet.isClient(src) ? "the cluster started slowly" : "a fault of the network delayed it");
     latestDueNanos = Math.max(latestDueNanos, packet.dueNanos());
     if (jitter == null && stalls == null) {
       addToInbox(packet);
@@ -220,6 +235,12 @@ public final class Network {
           waitingPacketCount--;
           addToInbox(packet);
         });
+  }
+
+  private void traceDelay(Packet packet, long delayNanos, String reason) {
+    if (delayNanos >= NANOS_PER_MS) {
+      trace.delayed(clock.nowNanos(), packet, new PacketDelay(delayNanos, reason));
+    }
   }
 
   private void addToInbox(Packet packet) {
@@ -299,6 +320,9 @@ public final class Network {
     /** Whether the taken packet is being delivered right now, and so is no longer in flight. */
     private boolean delivering;
 
+    /** The latest time at which any packet that the reader has waited for was due. */
+    private long busyUntilNanos;
+
     Inbox(Consumer<Packet> receiver) {
       this.receiver = receiver;
     }
@@ -344,6 +368,11 @@ public final class Network {
     }
 
     private ScheduledEvent scheduleDelivery(Packet packet) {
+      traceDelay(
+          packet,
+          busyUntilNanos - packet.dueNanos(),
+          "the network queued it behind a slower message");
+      busyUntilNanos = Math.max(busyUntilNanos, packet.dueNanos());
       // Maelstrom rounds the time to sleep down to whole milliseconds.
       long sleepMillis = Math.max(0, packet.dueNanos() - clock.nowNanos()) / NANOS_PER_MS;
       return clock.after(sleepMillis * NANOS_PER_MS, () -> deliver(packet));

@@ -93,6 +93,12 @@ public interface Trace {
   /** Reports that a packet has entered the network. */
   default void sent(long timeNanos, Packet packet) {}
 
+  /**
+   * Reports that a packet is held up for a millisecond or more, in addition to its latency. One
+   * packet may be held up several times.
+   */
+  default void delayed(long timeNanos, Packet packet, PacketDelay delay) {}
+
   /** Reports that a packet has been handed to its receiver. */
   default void delivered(long timeNanos, Packet packet) {}
 
@@ -141,6 +147,12 @@ public interface Trace {
    *     display}
    */
   default void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {}
+
+  /**
+   * Reports that a fault has preempted a thread of a WebAssembly node, just before the output of
+   * that step is sent. Only a simulation {@code withOrigins()} reports this event.
+   */
+  default void preempted(Preemption preemption) {}
 
   /** Reports that a WebAssembly node has woken up, and has neither received nor sent anything. */
   default void wokeIdle(long timeNanos, String node) {}

@@ -85,7 +85,7 @@ export function attach(guest, firstRequest) {
       swapGlobal(guest, PREEMPTION_THRESHOLD, interleaves ? 0 : threshold);
       swapGlobal(guest, INTERLEAVING_THRESHOLD, interleaves ? threshold : 0);
       swapGlobal(guest, PREEMPTION_RANDOM, Number(BigInt.asIntN(32, randomSeed)));
-      observer?.onInput(stdin);
+      observer?.onStepBegin(stdin, threshold > 0);
     },
     onStepEnd: () => ({
       preemptionCount: swapGlobal(guest, PREEMPTION_COUNT, 0),

@@ -1,5 +1,6 @@
-// Observes the goroutines of a Go guest: which one writes each line of stdout, which one exits, and
-// where all of them wait. The observer only reads the guest's memory, so it cannot change a run.
+// Observes the goroutines of a Go guest: which one writes each line of stdout, which one exits,
+// where they are preempted, and where they wait. The observer only reads the guest's memory, so it
+// cannot change a run.
 // GoObservation.java prepares the module, and ObserverReports.java explains a report's fields.
 
 import { Causes, NO_CAUSE } from "./go-causes.mjs";
@@ -36,6 +37,8 @@ const Hook = {
   HANDLE: -105,
   DECODE: -106,
   READ_FROM_MEMORY: -107,
+  EXECUTE: -108,
+  YIELD: -109,
 };
 
 /** The prefix of the methods of a `json.Decoder`. */
@@ -49,6 +52,7 @@ const Status = { RUNNABLE: 1, WAITING: 4 };
 const GOBUF_SP = 0; // runtime.gobuf.sp
 const GOBUF_PC = WORD_BYTES; // runtime.gobuf.pc
 const STACK_HI = WORD_BYTES; // runtime.stack.hi
+const STACK_BYTES = 2 * WORD_BYTES; // In `g`, the field `stackguard0` follows the field `stack`.
 
 const NEWLINE = 10;
 
@@ -144,6 +148,12 @@ class GoObserver {
   /** @type {Goroutine[]} */
   #unreportedGoroutines = [];
 
+  /** @type {{ thread: number, cause: number, stack?: number }[]} */
+  #unreportedSlices = [];
+
+  /** Whether a fault preempts goroutines in this step. */
+  #preempts = false;
+
   /**
    * @param {Guest} guest
    * @param {RuntimeTables} runtime
@@ -162,12 +172,17 @@ class GoObserver {
       newStacks: this.#stacks.takeNewStacks(),
       writers: this.#unreportedWriters.splice(0),
       goroutines: this.#unreportedGoroutines.splice(0),
+      slices: this.#unreportedSlices.splice(0),
     };
     return Object.values(report).every((list) => list.length === 0) ? "" : JSON.stringify(report);
   }
 
-  /** @param {Uint8Array} input */
-  onInput(input) {
+  /**
+   * @param {Uint8Array} input
+   * @param {boolean} preempts
+   */
+  onStepBegin(input, preempts) {
+    this.#preempts = preempts;
     this.#causes.addInput(input);
   }
 
@@ -189,7 +204,7 @@ class GoObserver {
     } else if (descriptor === Hook.READ_FROM_MEMORY) {
       // Each of these readers begins with its bytes or its string.
       this.#onDecodeOf(argumentWord(this.#memory, stackPointer, 0));
-    } else if (descriptor === Hook.DECODE) {
+    } else if (descriptor === Hook.DECODE && !this.#failsStackCheck(stackPointer)) {
       this.#onDecode(argumentWord(this.#memory, stackPointer, 0));
     } else if (descriptor === Hook.SELECT) {
       this.#causes.onSelect(this.#runningId());
@@ -199,6 +214,33 @@ class GoObserver {
       const { cause } = this.#causes.taskOf(this.#runningId());
       const stack = this.#stacks.ofHandler(stackPointer);
       this.#silentHandlers.set(cause, { stack, cause, isHandler: true, state: "returned" });
+    } else if (descriptor === Hook.EXECUTE && this.#preempts) {
+      // func execute(gp *g, inheritTime bool)
+      const thread = this.#idOf(argumentWord(this.#memory, stackPointer, 0));
+      this.#unreportedSlices.push({ thread, cause: this.#causes.currentTaskOf(thread).cause });
+    } else if (descriptor === Hook.YIELD && this.#preempts) {
+      // func goschedImpl(gp *g, preempted bool)
+      this.#onYield(argumentWord(this.#memory, stackPointer, 0));
+    }
+  }
+
+  /**
+   * Returns whether a function that has just been called will be suspended at once. It then starts
+   * over, and reports the same call again.
+   *
+   * @param {number} stackPointer
+   */
+  #failsStackCheck(stackPointer) {
+    const g = this.#global(RUNNING_GOROUTINE);
+    return stackPointer <= this.#word(g + this.#fields.stack + STACK_BYTES);
+  }
+
+  /** @param {number} g a goroutine that was preempted, or that has called `runtime.Gosched` */
+  #onYield(g) {
+    const { stack, cause } = this.#describeSuspended(g, "runnable");
+    if (!this.#stacks.functionsOf(stack).includes("runtime.Gosched")) {
+      this.#unreportedSlices.pop();
+      this.#unreportedSlices.push({ thread: this.#idOf(g), cause, stack });
     }
   }
 
@@ -265,20 +307,27 @@ class GoObserver {
    * handlers that have returned without sending anything.
    */
   dumpGoroutines() {
-    const { atomicstatus, waitreason, sched } = this.#fields;
+    const { atomicstatus, waitreason } = this.#fields;
     for (const g of [...this.#allGoroutines].sort((a, b) => this.#idOf(a) - this.#idOf(b))) {
       const status = this.#word(g + atomicstatus);
       if (status === Status.WAITING || status === Status.RUNNABLE) {
         const reason = this.#memory.view.getUint8(g + waitreason);
         const state = status === Status.WAITING ? this.#waitReason(reason) : "runnable";
-        const stackPointer = this.#word(g + sched + GOBUF_SP);
-        const pc = this.#word(g + sched + GOBUF_PC);
-        const goroutine = this.#describe(g, state, pc, stackPointer);
+        const goroutine = this.#describeSuspended(g, state);
         this.#unreportedGoroutines.push(goroutine);
         this.#silentHandlers.delete(goroutine.cause);
       }
     }
     this.#silentHandlers.forEach((handler) => this.#unreportedGoroutines.push(handler));
+  }
+
+  /**
+   * @param {number} g a goroutine whose registers are saved in `sched`
+   * @param {string} state
+   */
+  #describeSuspended(g, state) {
+    const sched = g + this.#fields.sched;
+    return this.#describe(g, state, this.#word(sched + GOBUF_PC), this.#word(sched + GOBUF_SP));
   }
 
   /** Describes the goroutine that is calling the host, with its return address on its stack. */

@@ -82,6 +82,9 @@ export function attach(guest, firstRequest) {
     // Every run needs the stack of a panic, which says whether a native process would have ended.
     onTrap: (error) => observer.onEnd(error),
     ...(firstRequest.mode === "run-observed" && {
+      onStepBegin: (request) => observer.onStepBegin(request),
+      onThreadScheduled: () => observer.onThreadScheduled(),
+      onThreadPreempted: () => observer.onThreadPreempted(),
       onWriteToStdout: (bytes) => observer.onWriteToStdout(bytes),
       onExit: () => observer.onEnd(new Error()),
       onThreadBlocked: () => observer.onThreadBlocked(),

@@ -1,8 +1,11 @@
 // Observes the threads of a Rust guest: where each line of stdout is written, where the guest ends,
-// and where its threads wait. The stacks are V8's own, so observing cannot change a run.
-// RustReports.java explains a report's fields, and finds the source lines.
+// and where its threads are preempted or wait. The stacks are V8's own, so observing cannot change
+// a run. RustReports.java explains a report's fields, and finds the source lines.
+
+import { Causes } from "./rust-causes.mjs";
 
 /** @import { Guest } from "../wasm/engine/guest.mjs" */
+/** @import { StepRequest } from "../wasm/engine/wire.mjs" */
 
 const NEWLINE = 10;
 
@@ -11,6 +14,10 @@ const FRAME = /wasm-function\[(\d+)\]:(0x[\da-f]+)/g;
 
 export class RustObserver {
   #guest;
+  #causes = new Causes();
+
+  /** Whether a fault preempts threads in this step. */
+  #preempts = false;
 
   /** @type {Map<string, number>} */
   #numbersByStack = new Map();
@@ -24,6 +31,7 @@ export class RustObserver {
 
   /**
    * @type {{ newStacks: number[][][], writers: number[], blocked?: number[],
+   *     slices: { thread: number, cause?: number, stack?: number }[],
    *     end?: { stack: number, isMainThread: boolean } } | undefined}
    */
   #unreported;
@@ -35,6 +43,9 @@ export class RustObserver {
 
   /** Returns what has been observed since the previous call, as JSON. */
   takeReport() {
+    for (const slice of this.#unreported?.slices ?? []) {
+      slice.cause = this.#causes.causeOf(slice.thread);
+    }
     const json = this.#unreported === undefined ? "" : JSON.stringify(this.#unreported);
     this.#unreported = undefined;
     return json;
@@ -47,6 +58,9 @@ export class RustObserver {
    * @param {Uint8Array} bytes
    */
   onWriteToStdout(bytes) {
+    if (this.#preempts) {
+      this.#causes.onOutput(this.#threadId, bytes);
+    }
     const lineCount = bytes.reduce((count, byte) => count + Number(byte === NEWLINE), 0);
     for (let line = 0; line < lineCount; line++) {
       this.#report.writers.push(this.#numberOf(lineCount === 1 ? new Error() : undefined));
@@ -56,6 +70,26 @@ export class RustObserver {
   /** @param {Error} error has the stack on which the guest has trapped or exited */
   onEnd(error) {
     this.#report.end = { stack: this.#numberOf(error), isMainThread: this.#threadId === 0 };
+  }
+
+  /** @param {StepRequest} request */
+  onStepBegin({ stdin, preemptionProbability }) {
+    this.#preempts = preemptionProbability > 0;
+    this.#causes.onStepBegin(stdin);
+  }
+
+  onThreadScheduled() {
+    this.#causes.onScheduled(this.#threadId);
+    if (this.#preempts) {
+      this.#report.slices.push({ thread: this.#threadId });
+    }
+  }
+
+  onThreadPreempted() {
+    const slice = this.#unreported?.slices.at(-1);
+    if (slice !== undefined) {
+      slice.stack = this.#numberOf(new Error());
+    }
   }
 
   onThreadBlocked() {
@@ -72,7 +106,7 @@ export class RustObserver {
   }
 
   get #report() {
-    return (this.#unreported ??= { newStacks: [], writers: [] });
+    return (this.#unreported ??= { newStacks: [], writers: [], slices: [] });
   }
 
   /**

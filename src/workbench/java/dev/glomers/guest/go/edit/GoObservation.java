@@ -26,7 +26,9 @@ final class GoObservation {
     HANDLE(-105, "github.com_jepsen_io_maelstrom_demo_go.__Node_.handleMessage"),
     DECODE(-106, "encoding_json.__Decoder_.Decode"),
     READ_FROM_MEMORY(
-        -107, "bytes.__Reader_.Read", "bytes.__Buffer_.Read", "strings.__Reader_.Read");
+        -107, "bytes.__Reader_.Read", "bytes.__Buffer_.Read", "strings.__Reader_.Read"),
+    EXECUTE(-108, "runtime.execute"),
+    YIELD(-109, "runtime.goschedImpl");
 
     private final int descriptor;
 

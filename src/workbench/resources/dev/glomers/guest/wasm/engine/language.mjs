@@ -27,6 +27,8 @@
  * @property {(bytes: Uint8Array) => void} [onWriteToStdout]
  * @property {() => void} [onExit]
  * @property {(error: Error) => void} [onTrap]
+ * @property {() => void} [onThreadScheduled] is called before a thread starts or continues
+ * @property {() => void} [onThreadPreempted] is called on the stack of the preempted thread
  * @property {() => void} [onThreadBlocked] is called on the stack of the thread that blocks
  * @property {() => void} [onThreadDump] asks for all threads in the next `observations`
  */

@@ -230,6 +230,7 @@ export class Threads {
       });
       this.#current = thread;
     }
+    this.#guest.hooks.onThreadScheduled?.();
     this.#beginTimeSlice();
     return new Promise((resolve, reject) => {
       this.#onSuspended = resolve;
@@ -259,6 +260,7 @@ export class Threads {
       return this.#beginTimeSlice();
     }
     this.preemptionCount += Number(this.#preemptionProbability > 0);
+    this.#guest.hooks.onThreadPreempted?.();
     return this.yield();
   }
 
