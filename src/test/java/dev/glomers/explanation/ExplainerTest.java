@@ -58,7 +58,8 @@ class ExplainerTest {
         .anyMatch(text -> text.endsWith("only now: the network queued it behind a slower message"));
     assertThat(textsOfSeveralSeeds(bug, test.but().with(TestOption.JITTER, 100)))
         .anyMatch(text -> text.endsWith("only now: jitter held it back"));
-    assertThat(textsOfSeveralSeeds(bug, test.but().with(TestOption.STALLS, 100)))
+    assertThat(
+            textsOfSeveralSeeds(bug, test.but().latency(0).rate(100).with(TestOption.STALLS, 100)))
         .anyMatch(text -> text.endsWith("only now: its sender stalled"));
   }
 
