@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operation fails with an {@link RpcException} that carries the store's error code, or {@link
  * ErrorCode#TIMEOUT} if no reply arrives in time. An operation that timed out may still take
- * effect.
+ * effect. A stored value that does not fit the requested type causes {@link
+ * ErrorCode#MALFORMED_REQUEST}.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/services.md">Maelstrom's
  *     services</a>
@@ -183,7 +184,7 @@ public final class KvClient {
    * such as a timeout, the new value may have been written.
    *
    * @param change computes the new value from the current value, which is empty if the key does not
-   *     exist. It is called again for each retry.
+   *     exist. It is called again for each retry. If it throws, the update fails.
    * @return a stage of the value that was written
    */
   public <T> CompletionStage<T> update(Object key, Class<T> type, Function<Optional<T>, T> change) {
@@ -205,6 +206,9 @@ public final class KvClient {
     /** The new value of the last compare-and-set that may have succeeded without a reply. */
     private @Nullable Json possiblyWritten;
 
+    /** Whether the latest attempt has sent its compare-and-set, and so can have lost a race. */
+    private boolean hasSentCas;
+
     Update(Object key, Function<Json, T> convert, Function<Optional<T>, T> change) {
       this.key = Json.of(key);
       this.convert = convert;
@@ -216,6 +220,7 @@ public final class KvClient {
     }
 
     private CompletionStage<T> writeBack(Optional<Json> stored) {
+      hasSentCas = false;
       if (possiblyWritten != null && !isIdempotent(possiblyWritten, stored)) {
         throw unknownOutcome("it is not idempotent");
       }
@@ -226,6 +231,7 @@ public final class KvClient {
       // from null therefore succeeds for only one of them.
       Json expected = stored.orElse(Json.NULL);
       Cas cas = new Cas(key, expected, Json.of(updated), /* createIfNotExists= */ true);
+      hasSentCas = true;
       return sendOnce(cas).thenApply(unused -> updated);
     }
 
@@ -260,7 +266,7 @@ public final class KvClient {
 
     /** Also keeps a definite error from denying that an earlier attempt may have taken effect. */
     private boolean shouldRetry(RpcException error) {
-      if (error.is(ErrorCode.PRECONDITION_FAILED)) {
+      if (hasSentCas && error.is(ErrorCode.PRECONDITION_FAILED)) {
         return true;
       }
       if (possiblyWritten != null && error.definite()) {

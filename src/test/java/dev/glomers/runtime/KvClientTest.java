@@ -69,6 +69,19 @@ class KvClientTest {
   }
 
   @Test
+  void updateDoesNotMistakeTheRefusalOfItsFunctionForALostRace() {
+    CompletionStage<Long> update =
+        kv.update(
+            "k",
+            Long.class,
+            balance -> {
+              throw new RpcException(ErrorCode.PRECONDITION_FAILED, "the balance is too low");
+            });
+    reply("'type':'read_ok','value':0");
+    assertThat(outcome(update)).isEqualTo("error 22");
+  }
+
+  @Test
   void updateComparesWithTheStoredJsonAndNotWithTheConvertedValue() {
     CompletionStage<Set<Double>> update =
         kv.update("k", new TypeReference<Set<Double>>() {}, stored -> stored.orElseThrow());
