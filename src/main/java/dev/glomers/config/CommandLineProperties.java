@@ -17,8 +17,9 @@ public final class CommandLineProperties {
 
   private CommandLineProperties() {}
 
-  /** Sets these system properties, until {@link #clear} is called. */
+  /** Sets these system properties, until the next call of this method or of {@link #clear}. */
   public static void set(Map<String, String> properties) {
+    clear();
     current = Collections.unmodifiableMap(new TreeMap<>(properties));
     for (Map.Entry<String, String> property : properties.entrySet()) {
       String previous = System.setProperty(property.getKey(), property.getValue());

@@ -63,7 +63,7 @@ public record ConfigFile(String name, String text) {
             ^ \\h* (?: export \\h+ | (?= GLOMERS_ | QUARKUS_ ) )
             (\\w+) \\h* = \\h*
             (?: "([^"\\v]*)" | '([^'\\v]*)' | (.*?) )
-            (?: \\h+ \\# .* | \\h* ) $
+            \\h* (?: (?<= \\h ) \\# .* )? $
             """,
             Pattern.COMMENTS | Pattern.MULTILINE);
     return assignment.matcher(envFile).replaceAll("$1=$2$3$4");

@@ -69,10 +69,12 @@ public final class Misspellings {
           || COMMON_VARIABLES.contains(name)) {
         continue;
       }
-      Optional<String> closest = Spelling.closestMatch(name, knownVariables());
+      // An index such as [0] is written _0_ in a variable, and is declared as [*].
+      String declaredName = name.replaceAll("_\\d+_(?=_|$)", toVariableName("[*]"));
+      Optional<String> closest = Spelling.closestMatch(declaredName, knownVariables());
       if (closest.isEmpty()) {
         warnings.add(variable + " matches no property and is ignored");
-      } else if (!closest.get().equals(name)) {
+      } else if (!closest.get().equals(declaredName)) {
         throw new InvalidSettingException(
             variable + ": no such property; did you mean " + closest.get() + "?");
       }

@@ -31,6 +31,12 @@ class ConfigFileTest {
   }
 
   @Test
+  void commentAfterAnEmptyValueIsNotTheValue() throws IOException {
+    assertThat(readEnv("GLOMERS_DATA_DIR= # none").getValue("glomers.data-dir")).isEmpty();
+    assertThat(readEnv("GLOMERS_DATA_DIR=#1").getValue("glomers.data-dir")).isEqualTo("#1");
+  }
+
+  @Test
   void usersOwnVariableKeepsItsQuotesAsInQuarkus() throws IOException {
     assertThat(readEnv("MY_JSON=\"a\" # b").getValue("my.json")).isEqualTo("\"a\" # b");
   }

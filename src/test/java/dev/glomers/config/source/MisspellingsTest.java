@@ -30,6 +30,12 @@ class MisspellingsTest {
   }
 
   @Test
+  void variableMaySetAnElementOfAList() {
+    assertThat(warnings(List.of("GLOMERS_PART_NEMESIS_0_", "GLOMERS_PART_WITHSTANDS_10_")))
+        .isEmpty();
+  }
+
+  @Test
   void glomersVariableThatResemblesNoPropertyCausesOnlyAWarning() {
     assertThat(warnings(List.of("PATH", "GLOMERS_HOME")))
         .containsExactly("GLOMERS_HOME matches no property and is ignored");
