@@ -140,6 +140,10 @@ public record Message(
   public String excerpt() {
     int maxLength = 200;
     String text = toString();
-    return text.length() <= maxLength ? text : text.substring(0, maxLength) + "...";
+    if (text.length() <= maxLength) {
+      return text;
+    }
+    int end = Character.isLowSurrogate(text.charAt(maxLength)) ? maxLength - 1 : maxLength;
+    return text.substring(0, end) + "...";
   }
 }

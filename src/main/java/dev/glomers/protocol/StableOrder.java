@@ -92,7 +92,8 @@ final class StableOrder {
   private static List<Object> sorted(Set<?> values, Function<Object, String> toText) {
     List<Object> list = new ArrayList<>(values);
     Object first = list.get(0);
-    if (first instanceof Comparable && list.stream().allMatch(first.getClass()::isInstance)) {
+    if (first instanceof Comparable
+        && list.stream().allMatch(value -> value != null && value.getClass() == first.getClass())) {
       list.sort((left, right) -> ((Comparable<Object>) left).compareTo(right));
     } else {
       Map<Object, String> texts = new HashMap<>();

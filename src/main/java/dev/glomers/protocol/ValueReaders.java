@@ -28,6 +28,12 @@ final class ValueReaders {
   private static final ClassValue<RecordReader> RECORD_READERS =
       Reflection.cachePerClass(type -> new RecordReader(type, ValueReaders::forType));
 
+  private static final ClassValue<ValueReader<?>> CREATOR_ARGUMENT_READERS =
+      Reflection.cachePerClass(
+          type ->
+              forType(
+                  Reflection.jsonCreatorMethod(type).orElseThrow().getGenericParameterTypes()[0]));
+
   private ValueReaders() {}
 
   /**
@@ -101,7 +107,7 @@ final class ValueReaders {
       return reader -> reader.requireNotNull().readBoolean();
     }
     Optional<Method> creator = Reflection.jsonCreatorMethod(type);
-    return creator.isPresent() ? creatorReader(creator.get()) : forRecord(type);
+    return creator.isPresent() ? creatorReader(type, creator.get()) : forRecord(type);
   }
 
   private static ValueReader<Optional<?>> optionalReader(Type valueType) {
@@ -130,9 +136,10 @@ final class ValueReaders {
   }
 
   /** Returns a reader that passes the JSON value to a static factory method with one parameter. */
-  private static ValueReader<?> creatorReader(Method creator) {
-    ValueReader<?> argumentReader = forType(creator.getGenericParameterTypes()[0]);
+  private static ValueReader<?> creatorReader(Class<?> type, Method creator) {
     return reader -> {
+      // The lookup waits until now, because the parameter may contain the class that is created.
+      ValueReader<?> argumentReader = CREATOR_ARGUMENT_READERS.get(type);
       Object argument = argumentReader.read(reader.requireNotNull());
       try {
         return creator.invoke(null, argument);

@@ -48,7 +48,7 @@ final class MappingErrors {
     if (failure instanceof InvalidNullException) {
       return "null";
     } else if (failure instanceof ValueInstantiationException && failure.getCause() != null) {
-      return String.valueOf(failure.getCause().getMessage());
+      return JsonTypeException.reasonOfRejection(failure.getCause());
     } else if (failure instanceof InvalidTypeIdException invalid) {
       String base = invalid.getBaseType().getRawClass().getSimpleName();
       return invalid.getTypeId() == null

@@ -138,13 +138,7 @@ public final class MessageMapper {
     } catch (JsonProcessingException e) {
       throw MappingErrors.unwritable(value, e);
     }
-    // A raw value may contain line breaks, which would end the message. They can only be
-    // whitespace, because a JSON string has its line breaks escaped.
-    for (int i = 0; i < text.length; i++) {
-      if (text[i] == '\n' || text[i] == '\r') {
-        text[i] = ' ';
-      }
-    }
+    JsonBuffer.replaceLineBreaks(text, 0, text.length);
     return text;
   }
 

@@ -119,6 +119,19 @@ public class JsonBuffer {
     return this;
   }
 
+  /**
+   * Replaces the line breaks in a range of JSON text with spaces. A raw value may contain line
+   * breaks, which would end a message. They can only be whitespace, because a JSON string has its
+   * line breaks escaped.
+   */
+  public static void replaceLineBreaks(byte[] text, int start, int end) {
+    for (int i = start; i < end; i++) {
+      if (text[i] == '\n' || text[i] == '\r') {
+        text[i] = ' ';
+      }
+    }
+  }
+
   private void ensureSpace(int byteCount) {
     if (bytes.length - length < byteCount) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + byteCount));

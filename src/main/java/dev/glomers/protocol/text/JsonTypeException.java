@@ -45,7 +45,16 @@ public final class JsonTypeException extends IOException {
   /** Returns the exception for a value that a constructor or a factory method has rejected. */
   public static JsonTypeException rejected(ReflectiveOperationException failure) {
     Throwable cause = failure.getCause();
-    return new JsonTypeException(String.valueOf(cause == null ? failure : cause.getMessage()));
+    return new JsonTypeException(cause == null ? failure.toString() : reasonOfRejection(cause));
+  }
+
+  /** Describes what a constructor has thrown. Rethrows a lack of memory, which is no bad input. */
+  public static String reasonOfRejection(Throwable thrown) {
+    if (thrown instanceof OutOfMemoryError fullHeap) {
+      throw fullHeap;
+    }
+    String message = thrown.getMessage();
+    return message == null ? thrown.getClass().getName() : message;
   }
 
   public Problem problem() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
+import dev.glomers.protocol.text.JsonBuffer;
 import dev.glomers.protocol.text.ReservedFields;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,7 @@ public final class Codec {
     if (needsMerge) {
       ReservedFields.merge(out, bodyStart);
     }
+    JsonBuffer.replaceLineBreaks(out.bytes(), bodyStart, out.length());
     out.raw(END_OF_LINE);
   }
 }

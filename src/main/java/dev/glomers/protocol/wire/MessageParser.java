@@ -49,7 +49,7 @@ final class MessageParser {
             case "src" -> src = readString("src", reader);
             case "dest" -> dest = readString("dest", reader);
             case "body" -> readBody(reader);
-            default -> {} // Maelstrom adds an "id", which nodes ignore.
+            default -> {} // Maelstrom adds an "id", which a Message does not hold.
           }
         });
     check(!reader.skipTrailingValue(), "more than one JSON value on a line");
