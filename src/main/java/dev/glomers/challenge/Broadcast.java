@@ -49,9 +49,9 @@ import java.util.concurrent.CompletionStage;
  * </ol>
  *
  * <p>In parts 3b and 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
- * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each
- * interval. A value then needs at most two hops. The nodes ignore the topology that Maelstrom
- * suggests.
+ * and 3e, one node is the hub of a star, and normally exchanges at most one batch with each other
+ * node in each interval. A value then needs at most two hops. The nodes ignore the topology that
+ * Maelstrom suggests.
  *
  * <h2>Guarantees</h2>
  *

@@ -17,7 +17,7 @@ public interface Items extends Observed {
    *     that node's {@link Replication#incarnation}.
    * @param position the item's position in the log, counted from 1
    * @param item the item, or {@link Json#NULL} for a dropped item or for the placeholder with which
-   *     a restarted node announces itself
+   *     a restarted node announces itself if {@link #wantStability} is true
    */
   void take(String incarnation, int position, Json item);
 

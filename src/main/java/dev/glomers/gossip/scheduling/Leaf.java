@@ -47,7 +47,8 @@ final class Leaf extends Role {
   Leaf(String self, Peer hub, SchedulingConfig config) {
     super(self, config);
     this.hub = hub;
-    // The limit keeps the slot within the interval that precedes its round.
+    // A leaf sends about one round-trip time before it expects the hub's next round. If it assumed
+    // a whole interval or more, it would have to send before the previous round has arrived.
     assumedRtt = min(MAX_ASSUMED_RTT, scale(config.interval(), 3, 4));
   }
 
@@ -71,7 +72,7 @@ final class Leaf extends Role {
    */
   @Override
   Duration sendTime(Duration deadline, Duration now) {
-    boolean isOverdue = now.compareTo(deadline.plus(config.guard())) >= 0;
+    boolean isOverdue = !isAfter(deadline.plus(config.guard()), now);
     if (isOverdue) {
       return now;
     }

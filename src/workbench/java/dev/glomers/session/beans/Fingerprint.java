@@ -28,7 +28,10 @@ public record Fingerprint(SortedMap<Path, String> hashes) {
     return take(root, BUILD_INPUTS);
   }
 
-  /** Also reads {@code .env}. That file may hold secrets, so no build copies it. */
+  /**
+   * Reads the inputs of a run: those of the build, and {@code .env}. That file is no input of the
+   * build, because the build copies its inputs and {@code .env} may hold secrets.
+   */
   public static Fingerprint ofRun(Path root) throws IOException {
     // Python's virtual environment is often a directory of the same name.
     boolean hasEnvFile = Files.isRegularFile(root.resolve(".env"));

@@ -117,7 +117,7 @@ public final class RunChecker {
         || manualActions.appliedAny()
         || world.protocolMonitor().isAnyNodeSilenced()
         || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
-      // A node that failed init or topology did so earlier, so that verdict still holds.
+      // The verdict on init and topology still holds, because those requests begin the run.
       return clients.setUpVerdict().and(MaelstromVerdict.UNKNOWN);
     }
     MaelstromVerdict verdict =
