@@ -53,6 +53,11 @@ public final class Agreement<R> {
    */
   private long commitIndex;
 
+  /**
+   * The index up to which {@link #commitUpTo} is applying entries, or 0 while it is not running.
+   */
+  private long applyingUpTo;
+
   /** The submitted commands that have not been handed to any leader yet, oldest first. */
   private final Queue<Submission<R>> queued = new ArrayDeque<>();
 
@@ -153,9 +158,10 @@ public final class Agreement<R> {
 
   /** Fails the commands that no leader has seen with a definite error: they are never applied. */
   void rejectQueuedCommands(String reason) {
-    while (!queued.isEmpty()) {
-      queued.remove().fail(ErrorCode.TEMPORARILY_UNAVAILABLE, reason);
-    }
+    // A callback may retry its command. Rejecting that retry here too could loop forever.
+    List<Submission<R>> rejected = List.copyOf(queued);
+    queued.clear();
+    rejected.forEach(submission -> submission.fail(ErrorCode.TEMPORARILY_UNAVAILABLE, reason));
   }
 
   /**
@@ -173,12 +179,23 @@ public final class Agreement<R> {
    * @param discardableIndex the index of the last entry that a snapshot may remove from the log
    */
   void commitUpTo(long index, long discardableIndex) {
+    if (applyingUpTo > 0) {
+      // The callback of a result has submitted a command. The outer call applies the remaining
+      // entries, because one nested call for each entry could overflow the stack.
+      applyingUpTo = Math.max(applyingUpTo, index);
+      return;
+    }
     if (commitIndex < index && latestSnapshot.lastIncludedIndex() <= discardableIndex) {
       takeSnapshotIfDue();
     }
-    while (commitIndex < index) {
-      commitIndex++;
-      apply(state.entry(commitIndex));
+    applyingUpTo = index;
+    try {
+      while (commitIndex < applyingUpTo) {
+        commitIndex++;
+        apply(state.entry(commitIndex));
+      }
+    } finally {
+      applyingUpTo = 0;
     }
   }
 
