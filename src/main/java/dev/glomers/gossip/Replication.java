@@ -45,6 +45,7 @@ public final class Replication implements Observed {
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final GossipConfig config;
+  private final boolean persistBeforeSending;
   private final Items items;
   private final Replica replica;
   private final Membership membership;
@@ -72,6 +73,7 @@ public final class Replication implements Observed {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
+    this.persistBeforeSending = persistBeforeSending;
     // The replica must exist first, because createItems may call incarnation() or length().
     replica = new Replica(incarnations, this::dropsItems);
     items = createItems.apply(this);
@@ -147,6 +149,9 @@ public final class Replication implements Observed {
    * Appends an item to this node's log and replicates it. The item is not passed to this node's own
    * {@link Items#take}.
    *
+   * <p>Call this method only once the stage of {@link Gossip#start} has completed. The engine
+   * accepts no items while it creates the application's state and passes the recovered items to it.
+   *
    * @return a stage that completes once the item is replicated as widely as {@link
    *     GossipConfig#acknowledge()} requires
    */
@@ -205,8 +210,7 @@ public final class Replication implements Observed {
    * or if its {@link Acknowledge} level never guaranteed that a peer holds those items.
    */
   public CompletionStage<Void> recoverAcknowledgedItems() {
-    boolean hasPersistence = config.durability() != Durability.MEMORY;
-    return hasPersistence || !config.acknowledge().waitsForPeers()
+    return persistBeforeSending || !config.acknowledge().waitsForPeers()
         ? NonBlockingFuture.done()
         : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
   }

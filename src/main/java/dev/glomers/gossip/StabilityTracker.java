@@ -69,7 +69,8 @@ final class StabilityTracker {
       return false;
     }
     boolean advanced = false;
-    for (String log : replica.logNames()) {
+    // Iterate over a copy, because the application may begin its own log in Items.stable.
+    for (String log : List.copyOf(replica.logNames())) {
       if (replica.length(log) > replica.stableLength(log)) {
         advanced |= markStable(log, commonLength(log, peers));
       }

@@ -17,6 +17,7 @@ import dev.glomers.runtime.TestScheduler;
 import dev.glomers.simulation.Collaborators;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -169,5 +170,64 @@ class GossipTest {
                 .start(cluster, on, CompletableFuture.completedStage(0L), ReplicatedSet::new)
                 .thenAccept(set::complete));
     assertThat(set.join().add(Json.of(1))).isCompleted();
+  }
+
+  @Test
+  void engineWithItsOwnIncarnationNumberRecoversFromPeersEvenIfADiskIsConfigured() {
+    Gossip gossip = gossip("disk", "replicated");
+    CompletableFuture<Replication> started = new CompletableFuture<>();
+    node.start(
+        (cluster, on) ->
+            gossip.start(
+                cluster,
+                on,
+                CompletableFuture.completedStage(1L),
+                replication -> {
+                  started.complete(replication);
+                  return IGNORE_ITEMS;
+                }));
+    assertThat(started.join().recoverAcknowledgedItems()).isNotDone();
+    assertThat(node.drainSent()).anyMatch(message -> message.contains("'type':'sync'"));
+  }
+
+  @Test
+  void applicationCanAddItsFirstItemWhenAnotherItemBecomesStable() {
+    List<String> stableLogs = new ArrayList<>();
+    CompletableFuture<Replication> started = new CompletableFuture<>();
+    Items addsWhenStable =
+        new Items() {
+          @Override
+          public void take(String incarnation, int position, Json item) {}
+
+          @Override
+          public boolean wantStability() {
+            return true;
+          }
+
+          @Override
+          public void stable(String incarnation, int length) {
+            stableLogs.add(incarnation);
+            started.join().add(Json.of(length));
+          }
+        };
+    Gossip gossip = gossip("memory", "received");
+    node.start(
+        (cluster, on) ->
+            gossip.start(
+                cluster,
+                on,
+                CompletableFuture.completedStage(0L),
+                replication -> {
+                  started.complete(replication);
+                  return addsWhenStable;
+                }));
+    List<Json> items = List.of(Json.of(1));
+    List<Extent> log = List.of(new Extent("n3.0", 0, items), new Extent("n2.0", 0, items));
+    for (String peer : List.of("n2", "n3")) {
+      started
+          .join()
+          .onBatch(peer, batchFrom(peer + ".0").hub("n1").to("n1.0").end(2).at(1).log(log).build());
+    }
+    assertThat(stableLogs).containsExactly("n3.0", "n2.0");
   }
 }
