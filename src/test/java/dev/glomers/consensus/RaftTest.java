@@ -1,5 +1,6 @@
 package dev.glomers.consensus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.consensus.Messages.AppendEntries;
@@ -12,6 +13,8 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.TestScheduler;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests Raft's rules on a single server, n1, in a cluster of five. The tests play the other four
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * <p>The server starts like S1 in figure 8 of the Raft paper: it is in term 3, and its log has an
  * entry of term 1 at index 1 and an uncommitted entry of term 2 at index 2.
  */
+@Isolated("replaces stderr")
 class RaftTest {
   /** Enough time for the election timer of the server under test to expire. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(3);
@@ -209,14 +214,24 @@ class RaftTest {
   }
 
   @Test
-  void followerThatNeedsAnOversizedSnapshotGetsOnlyHeartbeats() {
+  void followerThatNeedsAnOversizedSnapshotIsLoggedOnceAndGetsOnlyHeartbeats() {
     raft.agreement.commitUpTo(2, 2);
     Json data = Json.of("x".repeat(MessageLimits.MAX_SNAPSHOT_BYTES));
     state.replaceLog(new PersistentState.Snapshot(2, 2, Map.of(), data), List.of());
     winElection();
     scheduler.advance(Duration.ZERO);
     sent.clear();
-    reject("n2");
+    PrintStream originalErr = System.err;
+    ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(stderr, true, UTF_8));
+    try {
+      reject("n2");
+      reject("n2");
+    } finally {
+      System.setErr(originalErr);
+    }
+    assertThat(stderr.toString(UTF_8))
+        .containsOnlyOnce("n2 cannot catch up, because the Raft snapshot has " + data.length());
     assertThat(sent.size()).isZero();
     scheduler.advance(Duration.ofMillis(250));
     assertThat(sentOfType(AppendEntries.class))
