@@ -13,6 +13,7 @@ import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.ReplyDeadline;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.support.error.InvalidSettingException;
@@ -113,9 +114,6 @@ import java.util.function.BiFunction;
  */
 @Singleton
 public final class Consensus {
-  /** Most of Maelstrom's clients wait for 5 s, and a node withholds a reply after 4.5 s. */
-  private static final Duration DEFAULT_CLIENT_TIMEOUT = Duration.ofMillis(4500);
-
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final Provider<Storage> storage;
@@ -150,7 +148,7 @@ public final class Consensus {
    */
   public <R> Agreement<R> start(
       Cluster cluster, Handlers on, BiFunction<Map<Json, Json>, Json, R> machine) {
-    return start(cluster, on, DEFAULT_CLIENT_TIMEOUT, machine);
+    return start(cluster, on, ReplyDeadline.MAX_AGE, machine);
   }
 
   /**

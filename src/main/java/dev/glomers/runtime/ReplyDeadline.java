@@ -20,7 +20,8 @@ public final class ReplyDeadline {
    */
   private static final Duration SAFETY_MARGIN = Duration.ofMillis(500);
 
-  private static final long MAX_AGE_NANOS = CLIENT_TIMEOUT.minus(SAFETY_MARGIN).toNanos();
+  /** The age of a request at which the node starts to withhold the reply. */
+  public static final Duration MAX_AGE = CLIENT_TIMEOUT.minus(SAFETY_MARGIN);
 
   private final Message request;
   private final long earliestSendNanos;
@@ -45,7 +46,7 @@ public final class ReplyDeadline {
    */
   public boolean withholdIfLate(Duration now) {
     long ageNanos = now.toNanos() - earliestSendNanos;
-    if (ageNanos < MAX_AGE_NANOS) {
+    if (ageNanos < MAX_AGE.toNanos()) {
       return false;
     }
     log.accept(

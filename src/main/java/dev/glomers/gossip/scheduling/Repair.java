@@ -55,8 +55,10 @@ public final class Repair {
   private final Duration bootstrapRequestsAt;
 
   /**
-   * How long after its last batch a hub reports the end of relaying. The leaves' acks need the
-   * first part of that time. The report only saves a probe, so it is as unhurried as the probes.
+   * How long after its last batch a hub reports the end of relaying. A leaf may hold its ack for
+   * the ack delay or for one interval, so the hub first waits for the longer of the two. The hub
+   * then waits for two retry intervals, because the report is not urgent: it only saves each leaf a
+   * sync request.
    */
   private final Duration endOfRelayingDelay;
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * part          verdict  msgs/op  median ms  max ms  all msgs/op
- * 3d-broadcast  valid       1.16        219     445         3.21
+ * 3d-broadcast  valid       1.17        219     445         3.22
  *   limit                     30        400     600
  * </pre>
  *
