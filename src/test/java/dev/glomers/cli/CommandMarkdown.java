@@ -31,14 +31,13 @@ final class CommandMarkdown {
   private final List<CommandSpec> commands = CommandModel.commands();
   private final List<CommandSpec> subcommands = commands.subList(1, commands.size());
 
-  /** Returns a table that links to the section of each command. */
+  /** Returns a link to the section of each command. */
   String overview() {
-    StringBuilder table = new StringBuilder("| Command | Purpose |\n| --- | --- |\n");
-    for (CommandSpec command : subcommands) {
-      String summary = markCode(command.usageMessage().description()[0]);
-      table.append("| [`%1$s`](#glomers-%1$s) | %2$s |\n".formatted(command.name(), summary));
-    }
-    return table.toString();
+    return wrap(
+        subcommands.stream()
+            .map(command -> "[`%1$s`](#glomers-%1$s)".formatted(command.name()))
+            .collect(joining(", ", "The commands are ", ".")),
+        "");
   }
 
   /** Returns a section for each subcommand, with the options that only that subcommand has. */
@@ -75,7 +74,7 @@ final class CommandMarkdown {
   private String commandSection(CommandSpec command) {
     List<String> blocks = new ArrayList<>();
     blocks.add("## " + command.qualifiedName());
-    blocks.add(codeBlock("text", command.usageMessage().customSynopsis()));
+    blocks.add(code(String.join(" ", command.usageMessage().customSynopsis())));
     blocks.add(paragraph(String.join(" ", command.usageMessage().description())));
 
     StringBuilder items = new StringBuilder();
@@ -86,37 +85,19 @@ final class CommandMarkdown {
       items.append(isShared(option) ? "" : item(option, ""));
     }
     blocks.add(items.toString().strip());
-    blocks.add(sharedOptionsParagraph(command));
-    blocks.add(codeBlock("sh not-run", command.usageMessage().footer()));
+    blocks.add(notesOnSharedOptions(command));
     blocks.removeIf(String::isEmpty);
     return String.join("\n\n", blocks) + "\n\n";
   }
 
-  /** Links to the command's shared options, and adds the command's own notes about them. */
-  private String sharedOptionsParagraph(CommandSpec command) {
-    List<String> links = new ArrayList<>();
-    if (OptionGroup.of(command).contains(OptionGroup.TEST)) {
-      links.add("the [test options](#test-options), the [fault options](#fault-options)");
-    }
-    String others =
-        visibleOptions(command).stream()
-            .filter(option -> isShared(option) && !isTestOrFaultOption(option))
-            .filter(option -> !option.inherited())
-            .map(OptionSpec::longestName)
-            .collect(joining(", "));
-    if (!others.isEmpty()) {
-      String noun = others.contains(",") ? "options" : "option";
-      links.add("the [shared %s](#other-shared-options) %s".formatted(noun, others));
-    }
-    if (links.isEmpty()) {
-      return "";
-    }
+  /** Returns the notes that only this command has about the shared options. */
+  private static String notesOnSharedOptions(CommandSpec command) {
     String notes =
         OptionGroup.of(command).stream()
             .filter(group -> group != OptionGroup.TEST)
             .map(group -> group.noteIn(command))
             .collect(joining(" "));
-    return paragraph("The command also takes " + String.join(" and ", links) + ". " + notes);
+    return paragraph(notes.strip());
   }
 
   private static List<OptionSpec> visibleOptions(CommandSpec command) {
@@ -156,10 +137,6 @@ final class CommandMarkdown {
 
   private static String paragraph(String text) {
     return wrap(markCode(text), "");
-  }
-
-  private static String codeBlock(String language, String[] lines) {
-    return "```" + language + "\n" + String.join("\n", lines) + "\n```";
   }
 
   private static String code(String text) {

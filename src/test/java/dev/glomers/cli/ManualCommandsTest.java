@@ -13,7 +13,7 @@ import picocli.CommandLine;
 
 /**
  * Parses every {@code glomers} command in the manual's shell blocks, including the commands that
- * are too slow or too interactive for {@link ManualIT} to run.
+ * are too slow or too interactive for {@link ManualIT} to run, and every example in the help texts.
  */
 class ManualCommandsTest {
   private static final CommandLine COMMANDS = CommandModel.root();
@@ -30,10 +30,16 @@ class ManualCommandsTest {
       Pattern.compile("(?<!-t )\\bglomers ((?:'[^']*'|[^>)&\\n])*)");
 
   static Stream<String> argumentsInTheManual() throws IOException {
-    return ManualPage.all().stream()
-        .flatMap(page -> page.codeBlocks().stream())
-        .filter(CodeBlock::isShell)
-        .map(block -> block.text().replace("\\\n", ""))
+    Stream<String> helpExamples =
+        CommandModel.commands().stream()
+            .filter(command -> command.parent() != null)
+            .flatMap(command -> Stream.of(command.usageMessage().footer()));
+    Stream<String> shellBlocks =
+        ManualPage.all().stream()
+            .flatMap(page -> page.codeBlocks().stream())
+            .filter(CodeBlock::isShell)
+            .map(block -> block.text().replace("\\\n", ""));
+    return Stream.concat(shellBlocks, helpExamples)
         .flatMap(script -> CALL.matcher(script).results())
         .map(call -> call.group(1).strip())
         // The manual defines this command itself, so only OwnProjectIT can run it.

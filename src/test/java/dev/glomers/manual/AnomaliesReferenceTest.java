@@ -42,12 +42,12 @@ class AnomaliesReferenceTest {
   private static final String PAGE = "reference/anomalies.md";
 
   @Test
-  void tablesOfKindsAreUpToDate() throws IOException {
-    String tables =
+  void listsOfKindsAreUpToDate() throws IOException {
+    String lists =
         AnomalyKinds.catalogs().stream()
             .map(AnomaliesReferenceTest::section)
             .collect(joining("\n"));
-    new GeneratedSection(PAGE, "kinds").assertIsUpToDate(tables);
+    new GeneratedSection(PAGE, "kinds").assertIsUpToDate(lists);
   }
 
   /** Returns a catalog's title, and each of its rules with the kinds that enforce that rule. */
@@ -57,8 +57,8 @@ class AnomaliesReferenceTest {
             .sorted(Comparator.comparing(kind -> kind.basis() instanceof Basis.Advice))
             .collect(groupingBy(AnomalyKind::basis, LinkedHashMap::new, toList()));
     StringBuilder section = new StringBuilder("## " + catalog.title() + "\n\n");
-    section.append("| Basis | Kind | Meaning | Maelstrom |\n| --- | --- | --- | --- |\n");
-    kindsByBasis.forEach((basis, kinds) -> section.append(rows(describe(basis), kinds)));
+    kindsByBasis.forEach(
+        (basis, kinds) -> section.append("- " + describe(basis) + "\n" + items(kinds)));
     return section.toString();
   }
 
@@ -69,30 +69,26 @@ class AnomaliesReferenceTest {
         : "**Failure.** %s %s".formatted(basis.rule(), link);
   }
 
-  /**
-   * Returns the rows of one basis, which the first row states. Kinds with the same meaning share a
-   * row.
-   */
-  private static String rows(String basis, List<AnomalyKind> kinds) {
-    Map<String, List<String>> namesByCells = new LinkedHashMap<>();
+  /** Returns a nested list of the kinds, in which kinds with the same meaning share an item. */
+  private static String items(List<AnomalyKind> kinds) {
+    Map<String, List<String>> namesByMeaning = new LinkedHashMap<>();
     for (AnomalyKind kind : kinds) {
-      String cells = kind.meaning() + " | " + maelstromAnswer(kind);
-      // A shared row stands at the place of its last kind.
+      String meaning = kind.meaning() + maelstromNote(kind);
+      // A shared item stands at the place of its last kind.
       List<String> names =
-          Objects.requireNonNullElseGet(namesByCells.remove(cells), ArrayList::new);
-      names.add("`" + kind.name() + "`");
-      namesByCells.put(cells, names);
+          Objects.requireNonNullElseGet(namesByMeaning.remove(meaning), ArrayList::new);
+      names.add("`" + kind.name() + "`" + (kind.isCheckedByMaelstrom() ? "" : "†"));
+      namesByMeaning.put(meaning, names);
     }
-    return namesByCells.entrySet().stream()
-        .map(row -> " | %s | %s |\n".formatted(String.join(", ", row.getValue()), row.getKey()))
-        .collect(joining("| The same", "| " + basis, ""));
+    return namesByMeaning.entrySet().stream()
+        .map(item -> "  - %s: %s\n".formatted(String.join(", ", item.getValue()), item.getKey()))
+        .collect(joining());
   }
 
-  private static String maelstromAnswer(AnomalyKind kind) {
-    if (!kind.isCheckedByMaelstrom()) {
-      return "no";
-    }
-    return kind.maelstromNote().isEmpty() ? "yes" : "yes, " + kind.maelstromNote();
+  private static String maelstromNote(AnomalyKind kind) {
+    return kind.maelstromNote().isEmpty()
+        ? ""
+        : " Maelstrom notices, " + kind.maelstromNote() + ".";
   }
 
   @Test

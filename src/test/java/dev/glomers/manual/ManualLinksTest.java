@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,19 @@ class ManualLinksTest {
             block ->
                 assertThat(Files.readAllLines(Path.of(block.quotedFile().orElseThrow())))
                     .containsAll(block.text().lines().toList()));
+  }
+
+  @Test
+  void readmeQuotesTheMessageCountsOfTheGeneratedResults() throws IOException {
+    String readme = Files.readString(README.file());
+    Pattern resultRow = Pattern.compile("(?m)^\\| (\\d[a-e]?)-[^|]+(\\|[^|]+\\|[^|]+\\|)");
+
+    assertThat(resultRow.matcher(GeneratedSection.readPage("results.md")).results())
+        .isNotEmpty()
+        .allSatisfy(
+            row ->
+                assertThat(readme)
+                    .containsPattern("\\| " + row.group(1) + ": .*" + Pattern.quote(row.group(2))));
   }
 
   @Test

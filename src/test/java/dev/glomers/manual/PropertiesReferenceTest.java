@@ -14,7 +14,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,13 +61,20 @@ class PropertiesReferenceTest {
   @ParameterizedTest
   @MethodSource("mappings")
   void pageListsEveryPropertyWithItsTypeDefaultAndJavadoc(Class<?> mapping) throws IOException {
-    StringBuilder list = new StringBuilder();
+    // Properties that one method declares, such as a goal and its limit, share an item.
+    Map<Method, List<String>> namesByMethod = new LinkedHashMap<>();
     for (Map.Entry<String, Method> property : methodsByProperty(mapping).entrySet()) {
-      Method method = property.getValue();
+      namesByMethod
+          .computeIfAbsent(property.getValue(), method -> new ArrayList<>())
+          .add("**`" + property.getKey() + "`**");
+    }
+    StringBuilder list = new StringBuilder();
+    for (Map.Entry<Method, List<String>> item : namesByMethod.entrySet()) {
+      Method method = item.getKey();
       String heading =
-          "**`%s`** (%s; %s)"
+          "%s (%s%s)"
               .formatted(
-                  property.getKey(),
+                  String.join(", ", item.getValue()),
                   describeType(method.getGenericReturnType()),
                   describeDefault(method.getAnnotation(WithDefault.class)));
       list.append(
@@ -113,14 +122,14 @@ class PropertiesReferenceTest {
 
   private static String describeDefault(WithDefault annotation) {
     if (annotation == null) {
-      return "no default";
+      return "";
     }
     String value = annotation.value();
     if (value.startsWith("${")) {
       // The default is another property, as in ${glomers.durability:memory}.
-      return "default: the value of `" + value.replaceAll("^\\$\\{|[:}].*", "") + "`";
+      return "; default: the value of `" + value.replaceAll("^\\$\\{|[:}].*", "") + "`";
     }
-    return "default: `" + value.replace(",", "`, `") + "`";
+    return "; default: `" + value.replace(",", "`, `") + "`";
   }
 
   private String comment(Class<?> type, String member) throws IOException {

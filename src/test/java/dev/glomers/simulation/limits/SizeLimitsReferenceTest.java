@@ -26,9 +26,14 @@ class SizeLimitsReferenceTest {
               Locale.ROOT,
               "| `%s` | %,d | %,d |\n",
               part,
-              greatestValue(part, "node-count", HEAP_BYTES),
-              greatestValue(part, "rate", HEAP_BYTES)));
+              roundDown(greatestValue(part, "node-count", HEAP_BYTES)),
+              roundDown(greatestValue(part, "rate", HEAP_BYTES))));
     }
     new GeneratedSection("reference/commands.md", "size limits").assertIsUpToDate(table.toString());
+  }
+
+  /** Keeps two significant digits, because the limits are estimates. */
+  private static long roundDown(long value) {
+    return value < 100 ? value : 10 * roundDown(value / 10);
   }
 }
