@@ -54,8 +54,8 @@ class BeanCheckTest {
     LadderRunner ladder =
         new LadderRunner(
             new FindingFiles(Optional.of(CacheDirectory.ofProject(directory))), Duration.ZERO);
-    Runner runner =
-        new Runner() {
+    PartTester tester =
+        new PartTester() {
           @Override
           public PartResult test(TestSpec spec, Part part, NodesUnderTest nodes)
               throws IOException {
@@ -72,7 +72,7 @@ class BeanCheckTest {
     CheckOutcome outcome =
         new BeanCheck(
                 starter.project(), spec, /* namesParts= */ false, List.of(), StartMode.current())
-            .run(/* rerun= */ false, runner, listener);
+            .run(/* rerun= */ false, tester, listener);
     return ((CheckResult) outcome).answers().get(0);
   }
 

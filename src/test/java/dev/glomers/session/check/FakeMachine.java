@@ -45,7 +45,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>A Go program is compiled together with {@link #GO_LIBRARY}. A real process also reads {@link
  * #RUNTIME_FILE} while it runs, which neither a compiler nor the scan of the sources sees.
  */
-final class FakeMachine implements Builder, Runner, Check.Listener {
+final class FakeMachine implements Builder, PartTester, Check.Listener {
   static final String GO_LIBRARY = "internal/build/library.go";
   static final String RUNTIME_FILE = "dist/helper.py";
 
@@ -80,7 +80,7 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
 
     @Override
     public Run run(Part part, OfficialTest test, long seed, Trace trace) {
-      throw new AssertionError("only the runner runs nodes");
+      throw new AssertionError("only the tester runs nodes");
     }
 
     @Override

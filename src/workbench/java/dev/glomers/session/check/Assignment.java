@@ -42,8 +42,8 @@ interface Assignment {
   }
 
   /** Returns the finder of the passes that the check accepts after a build. */
-  default ProgramTester.PassFinder passes() {
-    return ProgramTester.PassFinder.NONE;
+  default BuildPipeline.PassFinder passes() {
+    return BuildPipeline.PassFinder.NONE;
   }
 
   /** Records a result for later checks. */

@@ -26,17 +26,17 @@ record BeanCheck(
     boolean namesParts,
     List<String> arguments,
     StartMode mode) {
-  CheckOutcome run(boolean rerun, Runner runner, Check.Listener listener) throws IOException {
+  CheckOutcome run(boolean rerun, PartTester tester, Check.Listener listener) throws IOException {
     Fingerprint sources = Fingerprint.ofRun(project.root());
     if (new ProjectCommands(project, arguments, mode).hasCurrentClasses()) {
-      return Check.runOnBeans(request(rerun), project, sources, mode, runner, listener);
+      return Check.runOnBeans(request(rerun), project, sources, mode, tester, listener);
     }
     try {
       return QuickBuild.runWith(
           project,
           () ->
               Check.runOnBeans(
-                  request(rerun), project, sources, mode.withinQuickBuild(), runner, listener));
+                  request(rerun), project, sources, mode.withinQuickBuild(), tester, listener));
     } catch (QuickBuild.NotPossibleException e) {
       Notice.print(String.valueOf(e.getMessage()));
       return runInFullBuild(rerun);

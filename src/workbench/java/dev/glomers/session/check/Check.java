@@ -32,13 +32,13 @@ import java.util.stream.Stream;
  */
 final class Check {
   /** Receives what the user should see before the check has ended. */
-  interface Listener extends ProgramTester.Listener {
+  interface Listener extends BuildPipeline.Listener {
     /** Receives each part that the check has built, as soon as the part has its result. */
     void finished(PartStatus status);
   }
 
   private final CheckRequest request;
-  private final ProgramTester tester;
+  private final BuildPipeline pipeline;
   private final Assignment assignment;
   private final Listener listener;
 
@@ -46,9 +46,9 @@ final class Check {
   private final Map<String, PartStatus> built = new HashMap<>();
 
   private Check(
-      CheckRequest request, ProgramTester tester, Assignment assignment, Listener listener) {
+      CheckRequest request, BuildPipeline pipeline, Assignment assignment, Listener listener) {
     this.request = request;
-    this.tester = tester;
+    this.pipeline = pipeline;
     this.assignment = assignment;
     this.listener = listener;
   }
@@ -61,18 +61,18 @@ final class Check {
    * @throws java.util.concurrent.CancellationException if the thread is interrupted
    */
   static CheckResult run(
-      CheckRequest request, Path directory, Builder builder, Runner runner, Listener listener)
+      CheckRequest request, Path directory, Builder builder, PartTester tester, Listener listener)
       throws IOException {
-    try (ProgramTester tester = new ProgramTester(request.spec(), builder, runner, listener)) {
+    try (BuildPipeline pipeline = new BuildPipeline(request.spec(), builder, tester, listener)) {
       if (request.usesProject()) {
         Assignment assignment =
-            openProject(request, ProjectFile.findRoot(directory), tester, listener);
-        return new Check(request, tester, assignment, listener).checkParts(request.parts());
+            openProject(request, ProjectFile.findRoot(directory), pipeline, listener);
+        return new Check(request, pipeline, assignment, listener).checkParts(request.parts());
       }
       ProgramSettings named = request.namedSettings(directory);
       Assignment sameForAllParts = part -> Optional.of(named);
-      return new Check(request, tester, sameForAllParts, listener)
-          .checkParts(selectAnsweredParts(request, tester, listener));
+      return new Check(request, pipeline, sameForAllParts, listener)
+          .checkParts(selectAnsweredParts(request, pipeline, listener));
     }
   }
 
@@ -86,7 +86,7 @@ final class Check {
       BeanProject project,
       Fingerprint sources,
       StartMode mode,
-      Runner runner,
+      PartTester tester,
       Listener listener)
       throws IOException {
     Path root = project.root();
@@ -95,9 +95,9 @@ final class Check {
         request.usesProject()
             ? new BeanAssignment(project, sources, mode, passesOf(root, request), request.course())
             : namedSolution;
-    try (ProgramTester tester =
-        new ProgramTester(request.spec(), new InstalledTools(mode), runner, listener)) {
-      return new Check(request, tester, assignment, listener).checkParts(request.parts());
+    try (BuildPipeline pipeline =
+        new BuildPipeline(request.spec(), new InstalledTools(mode), tester, listener)) {
+      return new Check(request, pipeline, assignment, listener).checkParts(request.parts());
     }
   }
 
@@ -106,11 +106,13 @@ final class Check {
   }
 
   private static Assignment openProject(
-      CheckRequest request, Path root, ProgramTester tester, Listener listener) throws IOException {
+      CheckRequest request, Path root, BuildPipeline pipeline, Listener listener)
+      throws IOException {
     if (request.namedProgram().isPresent()) {
-      tester.requireRunnable(request.namedProgram().get()); // A typo must not end up in the file.
+      pipeline.requireRunnable(request.namedProgram().get()); // A typo must not end up in the file.
     }
-    return new ProjectAssignment(root, passesOf(root, request), tester, request, listener::notice);
+    return new ProjectAssignment(
+        root, passesOf(root, request), pipeline, request, listener::notice);
   }
 
   /**
@@ -118,12 +120,12 @@ final class Check {
    * answers.
    */
   private static List<Part> selectAnsweredParts(
-      CheckRequest request, ProgramTester tester, Listener listener) throws IOException {
+      CheckRequest request, BuildPipeline pipeline, Listener listener) throws IOException {
     Optional<UserProgram> program = request.namedProgram();
     if (program.isEmpty() || !request.coversCourse()) {
       return request.parts();
     }
-    List<Part> answered = tester.probe(program.get(), request.parts());
+    List<Part> answered = pipeline.probe(program.get(), request.parts());
     List<Part> selected = answered.isEmpty() ? request.parts().subList(0, 1) : answered;
     String skipped =
         request.parts().stream()
@@ -161,15 +163,15 @@ final class Check {
     queue.removeIf(assignment::maySkip);
     while (!queue.isEmpty() && mayGoOn()) {
       Part part = queue.remove(0);
-      ResultOfBuild tested = tester.test(part, programOf(part), assignment.passes());
+      ResultOfBuild tested = pipeline.test(part, programOf(part), assignment.passes());
       Tasks.throwIfCanceled();
       assignment.record(part, tested);
       PartStatus status = toStatus(part, tested);
       built.put(part.name(), status);
       listener.finished(status);
-      tester.keepOnly(queue.stream().map(this::programOf).toList());
+      pipeline.keepOnly(queue.stream().map(this::programOf).toList());
       if (willProbablyReachAllParts()) {
-        queue.forEach(later -> tester.lookAhead(later, programOf(later), assignment.passes()));
+        queue.forEach(later -> pipeline.lookAhead(later, programOf(later), assignment.passes()));
       }
     }
   }

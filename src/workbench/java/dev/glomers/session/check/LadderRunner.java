@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param searchTime how long to search the {@link Conditions} of each part at least
  */
-record LadderRunner(FindingFiles files, Duration searchTime) implements Runner {
+record LadderRunner(FindingFiles files, Duration searchTime) implements PartTester {
   @Override
   public PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException {
     ProvisionalEvidence evidence = new ProvisionalEvidence(part, System.err::println);
@@ -24,7 +24,7 @@ record LadderRunner(FindingFiles files, Duration searchTime) implements Runner {
             trials.isSimulated()
                 ? TrialSchedule.onDemand(trials)
                 : new OverlappingSchedule(trials, evidence)) {
-      return new LadderRun(
+      return new LadderClimb(
               part, trials, schedule, new FailureExplainer(part, trials, files), searchTime)
           .check();
     }

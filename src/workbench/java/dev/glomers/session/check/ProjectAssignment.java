@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** The programs that a project's {@code glomers.properties} names, or that a search finds. */
 final class ProjectAssignment extends RememberingAssignment {
   private final Path root;
-  private final ProgramTester tester;
+  private final BuildPipeline pipeline;
   private final CheckRequest request;
   private final Consumer<String> notices;
 
@@ -36,13 +36,13 @@ final class ProjectAssignment extends RememberingAssignment {
   ProjectAssignment(
       Path root,
       RememberedPasses passes,
-      ProgramTester tester,
+      BuildPipeline pipeline,
       CheckRequest request,
       Consumer<String> notices)
       throws IOException {
     super(passes, request.course());
     this.root = root;
-    this.tester = tester;
+    this.pipeline = pipeline;
     this.request = request;
     Set<String> printed = new HashSet<>();
     this.notices =
@@ -69,7 +69,7 @@ final class ProjectAssignment extends RememberingAssignment {
         request.course().stream().filter(part -> challenges.contains(challengeOf(part))).toList();
     probedNodes.add(program);
     try {
-      return tester.probe(program, parts).stream()
+      return pipeline.probe(program, parts).stream()
           .map(ProjectAssignment::challengeOf)
           .collect(Collectors.toSet());
     } catch (UserError e) {

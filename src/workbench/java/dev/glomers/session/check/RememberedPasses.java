@@ -37,7 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Both hashes also cover the part's tests, the properties from outside the project, and the
  * version of Glomers.
  */
-final class RememberedPasses implements ProgramTester.PassFinder {
+final class RememberedPasses implements BuildPipeline.PassFinder {
   private final ProgressStore store;
   private final Reuse reuse;
   private final Map<Part, String> testsByPart = new ConcurrentHashMap<>();

@@ -55,7 +55,7 @@ abstract class RememberingAssignment implements Assignment {
   }
 
   @Override
-  public ProgramTester.PassFinder passes() {
+  public BuildPipeline.PassFinder passes() {
     return passes;
   }
 

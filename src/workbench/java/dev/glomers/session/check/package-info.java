@@ -12,11 +12,11 @@
  *
  * <ul>
  *   <li><b>Which parts run.</b> {@code Check} takes the parts' programs from an {@code Assignment},
- *       and passes them to the {@code ProgramTester}. {@code RememberedPasses} says which tests are
+ *       and passes them to the {@code BuildPipeline}. {@code RememberedPasses} says which tests are
  *       unnecessary. This layer reaches the machine only through a {@code Builder} and a {@code
- *       Runner}.
- *   <li><b>How one part is tested.</b> {@code LadderRun} runs the trials of a {@code Ladder} with a
- *       {@code TrialRunner}, and {@code FailureExplainer} makes a {@code Finding} of a failure.
+ *       PartTester}.
+ *   <li><b>How one part is tested.</b> {@code LadderClimb} runs the trials of a {@code Ladder} with
+ *       a {@code TrialRunner}, and {@code FailureExplainer} makes a {@code Finding} of a failure.
  *   <li><b>What the user sees.</b> {@code CheckSession} prints a {@code CheckReport}, or starts the
  *       {@code WatchLoop}, which prints a {@code WatchScreen} after each save.
  * </ul>

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * Runs the {@link Ladder} of one part until a test fails. A weakness is only noted, because a later
  * test may still fail. One instance checks its part once.
  */
-final class LadderRun {
+final class LadderClimb {
   /** The number of later rounds for nodes that exchange no messages. */
   private static final int ROUNDS_OF_RACES = 8;
 
@@ -58,7 +58,7 @@ final class LadderRun {
   /** The messages of the trial that was judged last. */
   private Transcript latestTranscript = new Transcript();
 
-  LadderRun(
+  LadderClimb(
       Part part,
       TrialRunner runner,
       TrialSchedule schedule,

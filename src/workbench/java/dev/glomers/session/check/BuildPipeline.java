@@ -34,7 +34,7 @@ import java.util.Set;
  * processes. A problem with the toolchain, the simulator or the machine is never a failure of the
  * program, and gives the result {@link Untested}. One thread at a time may use an instance.
  */
-final class ProgramTester implements AutoCloseable {
+final class BuildPipeline implements AutoCloseable {
   /**
    * Finds a remembered pass that makes the tests of a build unnecessary. It must be thread-safe.
    */
@@ -59,19 +59,19 @@ final class ProgramTester implements AutoCloseable {
 
   private final TestSpec spec;
   private final Builds builds;
-  private final Runner runner;
+  private final PartTester tester;
   private final Listener listener;
   private final Lookahead<ResultOfBuild> lookahead = new Lookahead<>();
   private final Set<String> reportedObstacles = new HashSet<>();
 
   /**
-   * Creates the tester of one check.
+   * Creates the pipeline of one check.
    *
    * @param spec holds the properties of the command line
    */
-  ProgramTester(TestSpec spec, Builder builder, Runner runner, Listener listener) {
+  BuildPipeline(TestSpec spec, Builder builder, PartTester tester, Listener listener) {
     this.spec = spec;
-    this.runner = runner;
+    this.tester = tester;
     this.listener = listener;
     builds = new Builds(builder);
   }
@@ -178,7 +178,7 @@ final class ProgramTester implements AutoCloseable {
   void lookAhead(Part part, ProgramSettings settings, PassFinder passes) {
     Optional<UserProgram> program = settings.program();
     if (settings.buildCommand().isEmpty()
-        && program.stream().allMatch(ProgramTester::maySimulate)) {
+        && program.stream().allMatch(BuildPipeline::maySimulate)) {
       lookahead.start(part, () -> simulate(part, program, passes));
     }
   }
@@ -208,7 +208,7 @@ final class ProgramTester implements AutoCloseable {
       return remembered.get();
     }
     TestSpec ofPart = spec.but().part(part.name()).program(program.orElse(null)).build();
-    return new ResultOfBuild(runner.test(ofPart, part, nodes), Origin.THIS_CHECK, buildHash);
+    return new ResultOfBuild(tester.test(ofPart, part, nodes), Origin.THIS_CHECK, buildHash);
   }
 
   /**
@@ -219,8 +219,8 @@ final class ProgramTester implements AutoCloseable {
   List<Part> probe(UserProgram program, List<Part> parts) throws IOException {
     return preferSimulator(
         program,
-        () -> runner.probe(builds.forSimulator(program), parts),
-        () -> runner.probe(builds.forProcesses(program), parts));
+        () -> tester.probe(builds.forSimulator(program), parts),
+        () -> tester.probe(builds.forProcesses(program), parts));
   }
 
   /** Builds a program, and throws a {@link UserError} unless it can be started. */

@@ -10,7 +10,7 @@ import java.util.List;
  * Runs the tests of a check. Several threads may call it at the same time. Each method throws a
  * {@link dev.glomers.support.error.UserError} if the nodes cannot be judged.
  */
-interface Runner {
+interface PartTester {
   /**
    * Tests one part.
    *
