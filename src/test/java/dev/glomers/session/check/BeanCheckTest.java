@@ -51,8 +51,8 @@ class BeanCheckTest {
 
   /** Runs a plain {@code glomers check}, and returns the status of the project's only part. */
   private PartStatus check(Map<String, String> properties) throws IOException {
-    LadderRunner ladder =
-        new LadderRunner(
+    PartTester ladder =
+        LadderClimb.tester(
             new FindingFiles(Optional.of(CacheDirectory.ofProject(directory))), Duration.ZERO);
     PartTester tester =
         new PartTester() {

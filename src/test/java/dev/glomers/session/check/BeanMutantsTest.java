@@ -37,7 +37,9 @@ class BeanMutantsTest {
 
     CheckOutcome outcome =
         check.run(
-            /* rerun= */ false, new LadderRunner(files, Duration.ZERO), new FakeMachine(directory));
+            /* rerun= */ false,
+            LadderClimb.tester(files, Duration.ZERO),
+            new FakeMachine(directory));
 
     PartResult result = ((CheckResult) outcome).answers().get(0).result();
     assertThat(FactoryNodes.labelOf(result))

@@ -41,7 +41,7 @@ record FactoryNodes(NodeFactory factory, boolean capsRate) implements NodesUnder
 
   static PartResult check(TestSpec spec, NodesUnderTest nodes, Path directory) throws IOException {
     FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
-    return new LadderRunner(files, Duration.ZERO)
+    return LadderClimb.tester(files, Duration.ZERO)
         .test(spec, PartSelector.select(spec).get(0), nodes);
   }
 

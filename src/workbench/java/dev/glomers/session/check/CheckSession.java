@@ -51,7 +51,7 @@ public final class CheckSession {
                 request.withRerun(rerun),
                 directory,
                 new InstalledTools(mode),
-                new LadderRunner(files, searchTime),
+                LadderClimb.tester(files, searchTime),
                 new LiveReport(Console.stdout())),
         files,
         searchTime,
@@ -76,7 +76,8 @@ public final class CheckSession {
     BeanCheck check = new BeanCheck(project, spec, namesParts, arguments, mode);
     return new CheckSession(
         rerun ->
-            check.run(rerun, new LadderRunner(files, searchTime), new LiveReport(Console.stdout())),
+            check.run(
+                rerun, LadderClimb.tester(files, searchTime), new LiveReport(Console.stdout())),
         files,
         searchTime,
         () -> SaveWatcher.ofBeans(project.root()));

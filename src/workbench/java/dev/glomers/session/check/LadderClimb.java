@@ -58,7 +58,7 @@ final class LadderClimb {
   /** The messages of the trial that was judged last. */
   private Transcript latestTranscript = new Transcript();
 
-  LadderClimb(
+  private LadderClimb(
       Part part,
       TrialRunner runner,
       TrialSchedule schedule,
@@ -74,11 +74,31 @@ final class LadderClimb {
   }
 
   /**
+   * Returns the tester of the real command, which takes the nodes up the ladder of each part.
+   *
+   * @param searchTime how long to search the {@link Conditions} of each part at least
+   */
+  static PartTester tester(FindingFiles files, Duration searchTime) {
+    return (spec, part, nodes) -> {
+      ProvisionalEvidence evidence = new ProvisionalEvidence(part, System.err::println);
+      try (TrialRunner trials = new TrialRunner(spec, part, nodes);
+          TrialSchedule schedule =
+              trials.isSimulated()
+                  ? TrialSchedule.onDemand(trials)
+                  : new OverlappingSchedule(trials, evidence)) {
+        return new LadderClimb(
+                part, trials, schedule, new FailureExplainer(part, trials, files), searchTime)
+            .climb();
+      }
+    };
+  }
+
+  /**
    * Returns the result of the part.
    *
    * @throws UserError if a test that is no harder than the official test allows no verdict
    */
-  PartResult check() throws IOException {
+  private PartResult climb() throws IOException {
     // The simulator's small tests include the long partition, for which real processes need as long
     // as for the official test.
     List<Trial> besideOfficial =

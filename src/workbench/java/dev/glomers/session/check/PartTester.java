@@ -1,14 +1,17 @@
 package dev.glomers.session.check;
 
+import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
+import dev.glomers.session.TestRunner;
+import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * Runs the tests of a check. Several threads may call it at the same time. Each method throws a
- * {@link dev.glomers.support.error.UserError} if the nodes cannot be judged.
+ * Tests built nodes, one part at a time. Several threads may call it at the same time. Each method
+ * throws a {@link dev.glomers.support.error.UserError} if the nodes cannot be judged.
  */
 interface PartTester {
   /**
@@ -19,5 +22,11 @@ interface PartTester {
   PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException;
 
   /** Returns those of some parts whose requests the nodes answer, rightly or wrongly. */
-  List<Part> probe(NodesUnderTest nodes, List<Part> parts) throws IOException;
+  default List<Part> probe(NodesUnderTest nodes, List<Part> parts) throws IOException {
+    try (Progress progress = Progress.start("looking for programs")) {
+      progress.show("sending a request of each challenge");
+      TestRunner runner = (test, seed, trace) -> nodes.run(parts.get(0), test, seed, trace);
+      return WorkloadDetector.implementedParts(runner, parts);
+    }
+  }
 }
