@@ -73,7 +73,7 @@ class CorrectNodesTest {
             .toList();
     for (Trial trial : trials) {
       Run run = nodes.run(part, trial.test(), trial.seed(), Trace.NONE);
-      assertThat(ladder.judge(trial, run, new Transcript()).anomalies())
+      assertThat(new TrialJudge(part, ladder).judge(trial, run, new Transcript()).anomalies())
           .as("%s: %s", part, trial)
           .allMatch(Anomaly::isWeakness);
     }

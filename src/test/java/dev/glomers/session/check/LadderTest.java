@@ -187,7 +187,7 @@ class LadderTest {
             Parts.find().get("4"), Parts.find().get("4").tests().get(0).but().timeLimit(1).build())
         .run(1, transcript);
     List<Trial> trials = new ArrayList<>(ladder.small());
-    trials.addAll(ladder.harder(transcript));
+    trials.addAll(new HarderTests(ladder).trials(transcript));
 
     for (Trial trial : trials) {
       TestSpec spec = TestSpec.of(number).optionsOf(trial.test(), part.tests()).build();
@@ -226,7 +226,7 @@ class LadderTest {
     Transcript withoutFaults = new Transcript();
     assertThat(simulation.run(1, withoutFaults).anomalies()).isEmpty();
 
-    assertThat(ladder.harder(withoutFaults))
+    assertThat(new HarderTests(ladder).trials(withoutFaults))
         .filteredOn(trial -> !simulation.testing(trial.test()).run(trial.seed()).valid())
         .extracting(Trial::description)
         .contains("a test with message loss");

@@ -82,7 +82,7 @@ class OfficialRunTest {
             .findFirst()
             .orElseThrow();
 
-    assertThat(ladder.withTimeForBacklog(trial, stale)).isEmpty();
+    assertThat(TrialJudge.withTimeForBacklog(trial, stale)).isEmpty();
   }
 
   @Test

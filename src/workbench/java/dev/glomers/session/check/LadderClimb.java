@@ -42,6 +42,7 @@ final class LadderClimb {
   private final TrialSchedule schedule;
   private final FailureExplainer explainer;
   private final Ladder ladder;
+  private final HarderTests harderTests;
 
   /** The time for which the user wants the search to go on. */
   private final Duration searchTime;
@@ -70,6 +71,7 @@ final class LadderClimb {
     this.runner = runner;
     this.explainer = explainer;
     ladder = runner.ladder();
+    harderTests = new HarderTests(ladder);
     search = new Search(runner.searchBudget());
   }
 
@@ -121,7 +123,7 @@ final class LadderClimb {
         schedule.announce(List.of(trial));
         schedule.announce(besideOfficial);
         // The nodes probably talk to the same peers and stores in the official test.
-        schedule.announce(ladder.harder(latestTranscript));
+        schedule.announce(harderTests.trials(latestTranscript));
       }
       Outcome outcome = await(trial);
       if (outcome.hasFailed()) {
@@ -139,11 +141,14 @@ final class LadderClimb {
       return toFailure(failure.get());
     }
     List<Outcome> harderFailures =
-        findFailureOfEachTest(ladder.harder(official.get(0).transcript()));
+        findFailureOfEachTest(harderTests.trials(official.get(0).transcript()));
     if (runner.isSimulated()) {
       failure =
           findFirstFailure(
-              harderFailures.stream().map(Outcome::trial).map(ladder::withoutHardship).toList());
+              harderFailures.stream()
+                  .map(Outcome::trial)
+                  .map(harderTests::withoutHardship)
+                  .toList());
     }
     return failure.isPresent() ? toFailure(failure.get()) : toPass(official, harderFailures);
   }
@@ -322,7 +327,7 @@ final class LadderClimb {
   private Outcome await(Trial trial) throws IOException {
     Outcome outcome = awaitOnce(trial);
     Run withoutKnown = outcome.run().without(anomaly -> weakOutcomes.containsKey(anomaly.kind()));
-    Optional<Trial> patient = ladder.withTimeForBacklog(trial, withoutKnown);
+    Optional<Trial> patient = TrialJudge.withTimeForBacklog(trial, withoutKnown);
     if (patient.isEmpty()) {
       return outcome;
     }

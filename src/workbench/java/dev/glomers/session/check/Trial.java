@@ -12,9 +12,11 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.Verdict;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * One run on a part's {@link Ladder}.
@@ -22,6 +24,13 @@ import java.util.TreeMap;
  * @param description names the test for the user, such as {@code a test with message loss}
  */
 record Trial(String description, OfficialTest test, long seed) {
+  /** Returns the trials of one test with the seeds from 1 to {@code count}. */
+  static List<Trial> withSeeds(String description, OfficialTest test, int count) {
+    return LongStream.rangeClosed(1, count)
+        .mapToObj(seed -> new Trial(description, test, seed))
+        .toList();
+  }
+
   /** Returns the beginning of this trial, which is the whole trial if that is no longer. */
   Trial lasting(int seconds) {
     return new Trial(

@@ -67,6 +67,7 @@ final class TrialRunner implements AutoCloseable {
   private final Part part;
   private final NodesUnderTest nodes;
   private final Ladder ladder;
+  private final TrialJudge judge;
   private final Queue<Path> logDirectories = new ConcurrentLinkedQueue<>();
 
   /** The run that shows a bounded loop of the simulated nodes, once a trial has found one. */
@@ -85,6 +86,7 @@ final class TrialRunner implements AutoCloseable {
             .runner(isSimulated() ? TestSpec.Runner.SIMULATOR : TestSpec.Runner.PROCESSES)
             .build();
     ladder = new Ladder(part, isSimulated(), nodes.canBePreempted());
+    judge = new TrialJudge(part, ladder);
   }
 
   Ladder ladder() {
@@ -184,7 +186,7 @@ final class TrialRunner implements AutoCloseable {
     return Outcome.of(
         trial,
         newSweep(trial.test()),
-        ladder.judge(trial, run, transcript),
+        judge.judge(trial, run, transcript),
         transcript,
         Optional.empty());
   }
@@ -279,7 +281,7 @@ final class TrialRunner implements AutoCloseable {
               .runner(adjustment, logs::tee)
               .run(trial.test(), trial.seed(), Trace.all(trace, recording.trace()));
     }
-    Run judged = ladder.judge(trial, run, transcript);
+    Run judged = judge.judge(trial, run, transcript);
 
     Outcome outcome =
         Outcome.of(
