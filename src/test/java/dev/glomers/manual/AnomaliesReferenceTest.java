@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.session.check.BroadcastHabits;
+import dev.glomers.session.check.ladder.BroadcastHabits;
 import dev.glomers.simulation.check.HistoryExample;
 import dev.glomers.simulation.evidence.ProtocolViolation.NotReadingStdin;
 import dev.glomers.simulation.workload.Anomaly;

@@ -7,7 +7,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.session.check.OfficialRun;
+import dev.glomers.session.check.ladder.OfficialRun;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.simulation.Run;

@@ -8,7 +8,7 @@
  *   <li>An interrupt cancels whatever is running.
  * </ol>
  *
- * <p>Begin with {@link dev.glomers.session.check.Check}. The classes form three layers:
+ * <p>Begin with {@link dev.glomers.session.check.selection.Check}. The classes form three layers:
  *
  * <ul>
  *   <li><b>Which parts run.</b> {@code Check} takes the parts' programs from an {@code Assignment},

@@ -1,0 +1,59 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.Suite;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.CacheDirectory;
+import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.TestSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Nodes that a test creates itself, so that they can climb a part's {@link Ladder}.
+ *
+ * @param capsRate whether to lower the request rate of each test to {@link #CAPPED_RATE}
+ */
+public record FactoryNodes(NodeFactory factory, boolean capsRate)
+    implements NodesUnderTest.Simulated {
+  /** A tenth of the official request rate of parts 2, 5 and 6. */
+  private static final double CAPPED_RATE = 100;
+
+  /** Creates nodes whose request rate only the quick suite caps. */
+  public FactoryNodes(NodeFactory factory) {
+    this(factory, Suite.choose(true, false));
+  }
+
+  @Override
+  public Simulation simulation(Part part, OfficialTest test) {
+    double rate = capsRate ? Math.min(test.rate(), CAPPED_RATE) : test.rate();
+    return Simulation.of(test.but().rate(rate).build(), factory).continuingAfterBrokenInvariant();
+  }
+
+  /** Checks these nodes as {@code glomers check} would, and saves a failure in a directory. */
+  public PartResult check(String number, Path directory) throws IOException {
+    return check(TestSpec.of(number).build(), this, directory);
+  }
+
+  static PartResult check(TestSpec spec, NodesUnderTest nodes, Path directory) throws IOException {
+    FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
+    return LadderClimb.tester(files, Duration.ZERO)
+        .test(spec, PartSelector.select(spec).get(0), nodes);
+  }
+
+  /** Returns FAILED, WEAK or PASSED, as the table of the command would. */
+  public static String labelOf(PartResult result) {
+    return result instanceof PartResult.Passed pass && pass.isWeak()
+        ? "WEAK"
+        : result.verdict().name();
+  }
+
+  static String summaryOf(PartResult result) {
+    return result.finding().orElseThrow().summary();
+  }
+}

@@ -1,0 +1,181 @@
+package dev.glomers.session.check.selection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.glomers.output.terminal.Console;
+import dev.glomers.session.check.report.CheckReport;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.text.ShellWords;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a check shows its guesses, and that its advice corrects a wrong guess. */
+class GuessedProgramsTest {
+  @TempDir Path root;
+  private Path file;
+  private FakeMachine machine;
+
+  @BeforeEach
+  void createMachine() {
+    file = root.resolve("glomers.properties");
+    machine = new FakeMachine(root);
+  }
+
+  private String outputOf(String argument) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), machine.check(argument))
+        .print(0, Duration.ZERO);
+    return bytes.toString(UTF_8).replace("\\\n", "");
+  }
+
+  private static String lineOf(String text, String start) {
+    return text.lines().filter(line -> line.strip().startsWith(start)).findFirst().orElseThrow();
+  }
+
+  private void assertPasses(String part) throws IOException {
+    assertThat(machine.check(part).exitStatus()).isEqualTo(ExitStatus.OK);
+  }
+
+  private CheckResult checkGoProgram(String part, Path path) throws IOException {
+    TestSpec spec =
+        TestSpec.of(part).program(UserProgram.ofOptions(path, null, null, List.of())).build();
+    CheckRequest request = CheckRequest.of(spec, !part.equals("all"), false, root);
+    return Check.run(request, root, machine, machine, machine);
+  }
+
+  @Test
+  void commentedLinesWorkOnceUncommented() throws IOException {
+    machine.writeGoNode("counter", "");
+    machine.writeScript("counter.py", "solves:4");
+    machine.write("echo/main.go", "package main\nfunc main() {} // solves:1 ");
+    assertThat(outputOf("4")).contains("FAILED");
+    String edited = Files.readString(file).replaceAll("(?m)^# (?=\\d)", "");
+
+    Files.writeString(file, edited);
+
+    assertPasses("1");
+    assertPasses("4");
+    assertThat(file).hasContent(edited);
+  }
+
+  @Test
+  void failurePrintsACommandAndALineThatSelectTheOtherProgram() throws IOException {
+    machine.writeGoNode("broadcast", "solves:3a");
+    machine.writeGoNode("better broadcast", "solves:3c");
+    machine.writeGoNode("kafka", "");
+    String output = outputOf("3c");
+    List<String> command = ShellWords.split(lineOf(output, "glomers check"));
+
+    assertThat(output).contains("FAILED").doesNotContain("kafka");
+    assertThat(command).hasSize(5).element(3).isEqualTo("--go");
+    assertThat(checkGoProgram(command.get(2), Path.of(command.get(4))).exitStatus())
+        .isEqualTo(ExitStatus.OK);
+    Files.writeString(file, Files.readString(file) + lineOf(output, "3c."));
+    assertPasses("3c");
+    assertPasses("3a");
+  }
+
+  @Test
+  void mainClassesRunOnlyAfterTheirLinesSelectThem() throws IOException {
+    machine.write("pom.xml", "");
+    machine.write("diagram.svg", "in_reply_to");
+    machine.write("src/main/java/Wire.java", "class Wire { int inReplyTo; }");
+    for (String name : List.of("EchoLauncher", "UniqueIdsLauncher")) {
+      machine
+          .write("src/main/java/" + name + ".java", "void main() {} // solves:1 solves:2 ")
+          .toFile()
+          .setExecutable(true);
+    }
+    String message = String.valueOf(catchThrowable(() -> machine.check("1")));
+    assertThat(message).contains("found no node").doesNotContain("build=");
+    assertThat(machine.tests).isEmpty();
+
+    Files.writeString(file, lineOf(machine.notices.get(0), "1.bin="));
+    assertPasses("1");
+    Files.writeString(file, lineOf(outputOf("2"), "2.bin=src"));
+    assertPasses("2");
+  }
+
+  @Test
+  void laterProgramsAreAssignedAsInAFreshClone() throws IOException {
+    machine.writeGoNode("echo-draft", "solves:1");
+    machine.writeGoNode("broadcast", "");
+    machine.check("1");
+    machine.writeGoNode("echo", "solves:1");
+    machine.writeGoNode("snowflake", "solves:2 BUG");
+
+    assertThat(outputOf("")).contains("FAILED 2");
+    String rewritten = Files.readString(file);
+    Files.delete(file);
+    machine.check("1");
+    assertThat(file).hasContent(rewritten);
+  }
+
+  @Test
+  void gapInTheUsersFileIsProbedWhenTheCheckReachesIt() throws IOException {
+    Files.writeString(file, "1.go=echo\n3.go=echo");
+    machine.writeGoNode("echo", "");
+    machine.writeGoNode("snowflake", "solves:2 BUG");
+    machine.check("");
+    assertThat(machine.tests).containsExactly("1 simulated");
+    machine.writeGoNode("echo", "solves:1");
+
+    assertThat(outputOf("")).contains("FAILED 2");
+  }
+
+  @Test
+  void interruptedProbeLeavesNoFile() throws IOException {
+    machine.writeGoNode("echo", "solves:1");
+    machine.writeGoNode("snowflake", "solves:2");
+    machine.beforeStep = Thread.currentThread()::interrupt;
+
+    assertThatThrownBy(() -> machine.check("")).isInstanceOf(CancellationException.class);
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void programThatCannotBeProbedShowsItsBuildError() throws IOException {
+    machine.writeGoNode("echo", "solves:1");
+    machine.writeGoNode("snowflake", "SYNTAX");
+
+    assertThat(outputOf("")).contains("syntax error");
+  }
+
+  @Test
+  void programOfTheCommandLineIsNotReplacedByAGuess() throws IOException {
+    machine.writeGoNode("echo", "");
+    machine.writeGoNode("mine", "solves:1");
+    checkGoProgram("all", root.resolve("mine"));
+
+    assertPasses("1");
+  }
+
+  @Test
+  void fileOfAReleaseKeepsItsMeaningAndStillGainsPrograms() throws IOException {
+    String text =
+        "# Tells glomers check which program solves which part. You may edit this file.\n3a.go=broadcast\n";
+    Files.writeString(file, text);
+    machine.writeGoNode("broadcast", "solves:3b");
+    machine.writeGoNode("broadcast2", "");
+    machine.writeGoNode("snowflake", "solves:2");
+
+    assertPasses("3b");
+    assertPasses("2");
+    assertThat(file).hasContent(text);
+  }
+}

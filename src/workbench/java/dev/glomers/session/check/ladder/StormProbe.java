@@ -1,0 +1,147 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.RecordedRun;
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A small, slow run of nodes that have flooded each other, which shows whether their traffic is
+ * bounded. Without latency, even a single message that circulates stops the virtual clock.
+ *
+ * <p>The <i>depth</i> of a message is the length of the chain of messages that caused it. A deep
+ * message is part of a loop, whereas heavy but finite traffic stays shallow.
+ */
+final class StormProbe {
+  private static final int LATENCY_MILLIS = 50;
+  private static final double RATE = 10;
+  private static final int SHORT_SECONDS = 2;
+  private static final int LONG_SECONDS = 8;
+
+  /** A correct node would have to send thousands of messages for each operation to reach this. */
+  private static final int MAX_MESSAGES_PER_SECOND = 30_000;
+
+  /** A value reaches 25 nodes in fewer hops than this, even along a line. */
+  private static final int LOOP_DEPTH = 40;
+
+  /** A message of this depth comes neither from a timer, nor is it the reply to such a message. */
+  private static final int FORWARDED_DEPTH = 3;
+
+  private static final int SHOWN_MESSAGES = 8;
+
+  final OfficialTest test;
+  final Transcript transcript = new Transcript();
+  private final RecordedRun recorded;
+
+  /** The depth of each message, by its ID. */
+  private final int[] depths;
+
+  /** The first messages of a loop, beginning with the message that started the loop. */
+  private record Loop(String summary, List<Long> messageIds) implements Evidence {
+    @Override
+    public List<Operation> operations() {
+      return List.of();
+    }
+  }
+
+  private StormProbe(Simulation stormy, long seed, int seconds, Trace listener) {
+    OfficialTest original = stormy.test();
+    test =
+        original
+            .but()
+            .latency(LATENCY_MILLIS)
+            .rate(Math.min(RATE, original.rate()))
+            .timeLimit(seconds)
+            .build();
+    Trace trace = Trace.all(listener, transcript, new StormGuard(MAX_MESSAGES_PER_SECOND));
+    recorded = new RecordedRun(stormy.testing(test).withOrigins().run(seed, trace), transcript);
+    depths = new int[recorded.messages().size()];
+    for (RecordedMessage message : recorded.messages()) {
+      int depthOfCause = recorded.causeOf(message).map(this::depthOf).orElse(0);
+      depths[(int) message.id()] = message.isBetweenServers() ? depthOfCause + 1 : 0;
+    }
+  }
+
+  /** Probes the nodes of a simulation that a {@link StormGuard} has ended. */
+  static StormProbe run(Simulation stormy, long seed, Trace listener) {
+    return new StormProbe(stormy, seed, SHORT_SECONDS, listener);
+  }
+
+  /**
+   * Returns this probe's run with the anomaly {@link CommonAnomalies#STORM}, if the traffic grows
+   * without bound. Either the messages multiply, or more requests leave more loops behind.
+   */
+  Optional<Run> findUnboundedGrowth(Simulation stormy, Trace listener) {
+    Run run = recorded.run();
+    String growth;
+    if (StormGuard.hasEnded(run)) {
+      // Heavy traffic from timers is bounded, even if a few other messages are forwarded.
+      if (2 * countMessagesAtEnd(FORWARDED_DEPTH) < countMessagesAtEnd(/* minDepth= */ 1)) {
+        return Optional.empty();
+      }
+      growth =
+          "the messages multiply, to more than %,d in one second"
+              .formatted(MAX_MESSAGES_PER_SECOND);
+    } else {
+      long few = countMessagesAtEnd(LOOP_DEPTH);
+      if (few == 0) {
+        return Optional.empty();
+      }
+      StormProbe longer = new StormProbe(stormy, run.seed(), LONG_SECONDS, listener);
+      if (!StormGuard.hasEnded(longer.recorded.run())
+          && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
+        return Optional.empty();
+      }
+      growth = "further requests start further loops";
+    }
+    Evidence loop = describeDeepestChain("the nodes pass messages on without end, and " + growth);
+    return Optional.of(run.without(anomaly -> true).with(CommonAnomalies.STORM.toAnomaly(loop)));
+  }
+
+  /** Returns this probe's run with the weakness {@code busy-loop}, if the run has a loop. */
+  Optional<Run> findBusyLoop() {
+    if (depthOf(deepestMessage()) < LOOP_DEPTH) {
+      return Optional.empty();
+    }
+    Evidence loop =
+        describeDeepestChain("the nodes answer each message with another, without a pause");
+    return Optional.of(
+        recorded.run().without(anomaly -> true).with(CommonAnomalies.BUSY_LOOP.toAnomaly(loop)));
+  }
+
+  /** Returns the number of messages of at least some depth in the last second of the run. */
+  private long countMessagesAtEnd(int minDepth) {
+    List<RecordedMessage> messages = recorded.messages();
+    long fromNanos = messages.get(messages.size() - 1).sentNanos() - TimeUnit.SECONDS.toNanos(1);
+    return messages.stream()
+        .filter(message -> message.sentNanos() > fromNanos && depthOf(message) >= minDepth)
+        .count();
+  }
+
+  private Evidence describeDeepestChain(String summary) {
+    List<RecordedMessage> chain = new ArrayList<>(List.of(deepestMessage()));
+    chain.addAll(recorded.causesOf(deepestMessage()));
+    return new Loop(
+        summary, chain.stream().map(RecordedMessage::id).sorted().limit(SHOWN_MESSAGES).toList());
+  }
+
+  private RecordedMessage deepestMessage() {
+    return Collections.max(recorded.messages(), Comparator.comparingInt(this::depthOf));
+  }
+
+  private int depthOf(RecordedMessage message) {
+    return depths[(int) message.id()];
+  }
+}

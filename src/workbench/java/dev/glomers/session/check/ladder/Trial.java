@@ -1,0 +1,106 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.output.page.Recording;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.sweep.Sweep;
+import dev.glomers.sweep.Verdict;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/**
+ * One run on a part's {@link Ladder}.
+ *
+ * @param description names the test for the user, such as {@code a test with message loss}
+ */
+record Trial(String description, OfficialTest test, long seed) {
+  /** Returns the trials of one test with the seeds from 1 to {@code count}. */
+  static List<Trial> withSeeds(String description, OfficialTest test, int count) {
+    return LongStream.rangeClosed(1, count)
+        .mapToObj(seed -> new Trial(description, test, seed))
+        .toList();
+  }
+
+  /** Returns the beginning of this trial, which is the whole trial if that is no longer. */
+  Trial lasting(int seconds) {
+    return new Trial(
+        description, test.but().timeLimit(Math.min(seconds, test.timeLimit())).build(), seed);
+  }
+
+  /** What a run of real processes leaves behind for the report on its failure. */
+  record RealRun(Recording recording, Path logDirectory) {}
+
+  /**
+   * The finished run of a trial.
+   *
+   * @param sweep holds this run alone, and knows whether the part's limits apply to it
+   */
+  record Outcome(
+      Trial trial, Sweep sweep, Run run, Transcript transcript, Optional<RealRun> realRun) {
+    /** Adds a run to an empty sweep, and returns the outcome. */
+    static Outcome of(
+        Trial trial, Sweep sweep, Run run, Transcript transcript, Optional<RealRun> realRun) {
+      sweep.add(run);
+      return new Outcome(trial, sweep, run, transcript, realRun);
+    }
+
+    /** Returns the verdict by the rules of the challenge, which tolerate a weakness. */
+    Verdict verdict() {
+      return sweep.verdictOf(run.without(Anomaly::isWeakness));
+    }
+
+    boolean hasFailed() {
+      return verdict() == Verdict.FAILED;
+    }
+
+    /** Returns whether the run has failed, but only by exceeding a performance limit. */
+    boolean isOnlyOverLimit() {
+      return hasFailed() && !isIncorrect();
+    }
+
+    /** Returns whether the run has an anomaly that is more than a weakness. */
+    boolean isIncorrect() {
+      return !run.anomalies().stream().allMatch(Anomaly::isWeakness);
+    }
+
+    /** Returns whether this run has the same kind of gravest anomaly as an invalid run. */
+    boolean failsLike(Outcome other) {
+      return !run.valid() && run.gravestAnomaly().kind().equals(other.run.gravestAnomaly().kind());
+    }
+
+    boolean hasMessageTo(String dest) {
+      return transcript.messages().stream().anyMatch(message -> message.dest().equals(dest));
+    }
+
+    /**
+     * Returns the run's figures, without the messages after the last regular operation. In a short
+     * run, the periodic messages of the recovery would outnumber all others.
+     */
+    Figures figuresOfMainPhase() {
+      int operations = 0;
+      int serverMessages = 0;
+      double messagesPerOperation = 0;
+      for (RecordedMessage message : transcript.messages()) {
+        if (message.isBetweenServers()) {
+          serverMessages++;
+        } else if (message.isFromClient() && new Call(message).isOfMainPhase()) {
+          operations++;
+          messagesPerOperation = (double) serverMessages / operations;
+        }
+      }
+      Map<Figure, Double> figures = new TreeMap<>(run.measured().values());
+      figures.put(Figure.MSGS_PER_OP, messagesPerOperation);
+      return new Figures(figures);
+    }
+  }
+}

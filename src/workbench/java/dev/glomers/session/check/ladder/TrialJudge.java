@@ -1,0 +1,90 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.workload.Certainty;
+import dev.glomers.workload.catalog.AnomalyKinds;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides which anomalies of a trial count, and whether the nodes deserve more time to recover. */
+final class TrialJudge {
+  private static final int OPERATIONS_OF_LARGE_BACKLOG = 1500;
+
+  /** Nodes that can just keep up with the official rate need a third of this for any backlog. */
+  private static final double BACKLOG_SECONDS = 60;
+
+  private final Part part;
+  private final Ladder ladder;
+
+  TrialJudge(Part part, Ladder ladder) {
+    this.part = part;
+    this.ladder = ladder;
+  }
+
+  /**
+   * Returns a trial's run with the anomalies that count on the ladder. An official test also fails
+   * by any objection of Maelstrom, and has the weaknesses that {@link OfficialAdvice} finds. Any
+   * other run counts for nothing if its only failures are of the kinds that a correct node can have
+   * by chance, because the official test will decide those.
+   */
+  Run judge(Trial trial, Run run, Transcript transcript) {
+    // An official test stays official when it is repeated with more time.
+    if (ladder.official().stream()
+        .anyMatch(each -> withBacklogTime(each.test()).equals(withBacklogTime(trial.test())))) {
+      return OfficialAdvice.addWeaknesses(part, failIfMaelstromObjects(run), transcript);
+    }
+    Run failures = run.without(Anomaly::isWeakness);
+    boolean mayBeChance =
+        !failures.valid() && failures.anomalies().stream().allMatch(this::needsManyOperations);
+    return mayBeChance ? run.without(anomaly -> true) : run;
+  }
+
+  /** A run that has failed anyway keeps its own anomalies, which explain more. */
+  private static Run failIfMaelstromObjects(Run run) {
+    List<String> objections = run.maelstrom().sentences();
+    if (objections.isEmpty() || !run.without(Anomaly::isWeakness).valid()) {
+      return run;
+    }
+    return run.with(CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0))));
+  }
+
+  private boolean needsManyOperations(Anomaly anomaly) {
+    return AnomalyKinds.find(ladder.lastOfficialTest().workload(), anomaly.kind())
+        .filter(kind -> kind.needsManyOperations(anomaly))
+        .isPresent();
+  }
+
+  /**
+   * Returns a trial with more time for its recovery, if its run may be invalid only because the
+   * nodes are slow to work off a large backlog. No rule sets a deadline for that where Maelstrom
+   * checks none.
+   */
+  static Optional<Trial> withTimeForBacklog(Trial trial, Run run) {
+    boolean hadBacklog =
+        trial.test().nemesis().contains(Fault.PARTITION.id())
+            && run.operations() >= OPERATIONS_OF_LARGE_BACKLOG;
+    if (run.valid() || !hadBacklog || !mayOnlyBeSlow(run)) {
+      return Optional.empty();
+    }
+    return Optional.of(new Trial(trial.description(), withBacklogTime(trial.test()), trial.seed()));
+  }
+
+  private static OfficialTest withBacklogTime(OfficialTest test) {
+    return test.but().with(TestOption.RECOVERY, BACKLOG_SECONDS).build();
+  }
+
+  /** Only final operations set a deadline. A workload without any has just our own probes. */
+  private static boolean mayOnlyBeSlow(Run run) {
+    return AnomalyKinds.named(run.gravestAnomaly().kind()).certainty() == Certainty.AFTER_RECOVERY
+        && run.history().orElseThrow().operations().stream()
+            .noneMatch(operation -> operation.isFinal() && operation.isOfMaelstrom());
+  }
+}

@@ -1,0 +1,334 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.output.files.OutputWriter;
+import dev.glomers.output.page.Recording;
+import dev.glomers.output.store.NodeLogs;
+import dev.glomers.part.Figures;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.session.check.ladder.Trial.Outcome;
+import dev.glomers.session.check.ladder.Trial.RealRun;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.nodes.RealProcesses;
+import dev.glomers.session.nodes.SimulatedBeans;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.evidence.FailedOperation;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.spec.SavedModule;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.error.BuildFailure;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.Directories;
+import dev.glomers.sweep.Sweep;
+import dev.glomers.workload.catalog.AnomalyKinds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Runs single trials of one part, and hides most differences between simulated and real nodes.
+ * Several threads may run trials at the same time. Closing the runner deletes the nodes' logs.
+ */
+final class TrialRunner implements AutoCloseable {
+  private static final long MAX_LOG_BYTES_PER_NODE = 16 << 20;
+
+  /** Gives the messages of a bounded loop enough time that the virtual clock gets on. */
+  private static final int JITTER_OF_LOOPS_MILLIS = 40;
+
+  /** Ends a run at its next message once the run's thread has been interrupted. */
+  private static final Trace CANCELLATION =
+      new Trace() {
+        @Override
+        public void sent(long timeNanos, Packet packet) {
+          Tasks.throwIfCanceled();
+        }
+      };
+
+  private final TestSpec spec;
+  private final Part part;
+  private final NodesUnderTest nodes;
+  private final Ladder ladder;
+  private final TrialJudge judge;
+  private final Queue<Path> logDirectories = new ConcurrentLinkedQueue<>();
+
+  /** The run that shows a bounded loop of the simulated nodes, once a trial has found one. */
+  private Optional<Outcome> busyLoop = Optional.empty();
+
+  /**
+   * Creates a runner.
+   *
+   * @param spec names the part and its program, for the commands that repeat a trial
+   */
+  TrialRunner(TestSpec spec, Part part, NodesUnderTest nodes) {
+    this.part = part;
+    this.nodes = nodes;
+    this.spec =
+        spec.but()
+            .runner(isSimulated() ? TestSpec.Runner.SIMULATOR : TestSpec.Runner.PROCESSES)
+            .build();
+    ladder = new Ladder(part, isSimulated(), nodes.canBePreempted());
+    judge = new TrialJudge(part, ladder);
+  }
+
+  Ladder ladder() {
+    return ladder;
+  }
+
+  boolean isSimulated() {
+    return nodes instanceof NodesUnderTest.Simulated;
+  }
+
+  /** Returns whether the nodes are Rust, which can behave differently as WebAssembly. */
+  boolean simulatesRust() {
+    UserProgram program = spec.program();
+    return isSimulated() && program != null && program.kind() == UserProgram.Kind.CARGO;
+  }
+
+  boolean runsBeans() {
+    return spec.program() == null;
+  }
+
+  boolean simulatesBeans() {
+    return nodes instanceof SimulatedBeans;
+  }
+
+  Search.Budget searchBudget() {
+    if (!isSimulated()) {
+      return Search.Budget.OF_PROCESSES;
+    }
+    return runsBeans() ? Search.Budget.OF_BEANS : Search.Budget.OF_MODULES;
+  }
+
+  Optional<String> preemptionObstacle() {
+    return nodes.preemptionObstacle();
+  }
+
+  /** Returns the simulation of a test. The nodes must be simulated. */
+  Simulation simulationOf(OfficialTest test) {
+    // A broken invariant is only a weakness, which must not hide a later failure.
+    return ((NodesUnderTest.Simulated) nodes)
+        .simulation(part, test)
+        .continuingAfterBrokenInvariant();
+  }
+
+  /** Returns the module that a saved failure has to record. The nodes must be simulated. */
+  Optional<SavedModule> savedModule() {
+    return ((NodesUnderTest.Simulated) nodes).toSaved();
+  }
+
+  /**
+   * Runs a trial.
+   *
+   * @throws UserError if the run allows no verdict
+   */
+  Outcome run(Trial trial, Trace listener) throws IOException {
+    return run(trial, listener, UnaryOperator.identity());
+  }
+
+  /** Runs a trial of real processes as a {@link ShortRun}. */
+  Outcome runShort(Trial trial, Trace listener) throws IOException {
+    return run(
+        trial,
+        listener,
+        simulation ->
+            simulation
+                .recovering(ShortRun.RECOVERY)
+                .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS));
+  }
+
+  private Outcome run(Trial trial, Trace listener, UnaryOperator<Simulation> adjustRealRun)
+      throws IOException {
+    if (nodes instanceof RealProcesses processes) {
+      Predicate<String> isFatalKind = AnomalyKinds.failuresOf(trial.test().workload());
+      return runProcesses(
+          processes,
+          simulation -> adjustRealRun.apply(simulation.endingEarly(isFatalKind)),
+          trial,
+          listener);
+    }
+    return runSimulated(trial, listener, /* mayEndEarly= */ ladder.official().contains(trial));
+  }
+
+  private Outcome runSimulated(Trial trial, Trace listener, boolean mayEndEarly)
+      throws IOException {
+    Transcript transcript = new Transcript();
+    Run run = simulate(trial, Trace.all(CANCELLATION, transcript, listener), mayEndEarly);
+    if (StormGuard.hasEnded(run)) {
+      return judgeStorm(trial, listener);
+    }
+    if (run.endedEarlyAt().isPresent()) {
+      // No command repeats an early end, but a lower time limit gives the same beginning.
+      Trial beginning = trial.lasting((int) run.endedEarlyAt().get().toSeconds() + 1);
+      Outcome outcome = runSimulated(beginning, listener, /* mayEndEarly= */ false);
+      return outcome.hasFailed()
+          ? outcome
+          : runSimulated(trial, listener, /* mayEndEarly= */ false);
+    }
+    return Outcome.of(
+        trial,
+        newSweep(trial.test()),
+        judge.judge(trial, run, transcript),
+        transcript,
+        Optional.empty());
+  }
+
+  /** Returns the weakness that a trial has found if the nodes exchange messages without a pause. */
+  Optional<Outcome> busyLoop() {
+    return busyLoop;
+  }
+
+  /**
+   * Decides a trial whose nodes have flooded each other. Traffic that grows without bound fails the
+   * trial. A bounded loop is a weakness, and this trial and all later ones then run with jitter.
+   *
+   * @throws CannotSimulateException if the traffic is only too heavy for the simulator
+   */
+  private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
+    if (busyLoop.isEmpty()) {
+      Simulation stormy = simulationOf(trial.test());
+      StormProbe probe = StormProbe.run(stormy, trial.seed(), CANCELLATION);
+      Trial probed = new Trial(trial.description(), probe.test, trial.seed());
+      Function<Run, Outcome> toOutcome =
+          run -> Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
+      Optional<Run> growth = probe.findUnboundedGrowth(stormy, CANCELLATION);
+      if (growth.isPresent()) {
+        return toOutcome.apply(growth.get());
+      }
+      busyLoop = probe.findBusyLoop().map(toOutcome);
+      if (busyLoop.isPresent()) {
+        return run(trial, listener);
+      }
+    }
+    throw new CannotSimulateException(
+        "the nodes handled more than %,d messages or timers in one second."
+            .formatted(stormLimit(trial)));
+  }
+
+  private Run simulate(Trial trial, Trace trace, boolean mayEndEarly) {
+    OfficialTest test = trial.test();
+    if (busyLoop.isPresent()) {
+      test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
+    }
+    Simulation simulation = simulationOf(test);
+    if (mayEndEarly) {
+      simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
+    }
+    // Real processes can take over only if there is source code to build them from.
+    UserProgram program = spec.program();
+    Trace pollingGuard = program != null && program.isSource() ? new PollingGuard() : Trace.NONE;
+    Trace guarded = Trace.all(trace, new StormGuard(stormLimit(trial)), pollingGuard);
+    Run run = simulation.run(trial.seed(), guarded);
+    if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
+      return run;
+    }
+    // Without a fault, only the loop can have kept a client waiting.
+    return run.history().orElseThrow().operations().stream()
+        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash())
+        .findFirst()
+        .map(FailedOperation.InEndlessLoop::new)
+        .map(CommonAnomalies.UNANSWERED::toAnomaly)
+        .map(run::with)
+        .orElse(run);
+  }
+
+  /** Real processes can take over a small test of a module at little cost. */
+  private int stormLimit(Trial trial) {
+    UserProgram program = spec.program();
+    if (program == null) {
+      return StormGuard.LIMIT_FOR_BEANS;
+    }
+    boolean isCheap =
+        program.isSource()
+            && ladder.small().contains(trial)
+            && !ladder.conditions().firstRound().contains(trial);
+    return isCheap ? StormGuard.LIMIT_FOR_SMALL_TESTS : StormGuard.LIMIT_FOR_MODULES;
+  }
+
+  /** A real run cannot be repeated, so all that a report may need is recorded at once. */
+  private Outcome runProcesses(
+      RealProcesses processes, UnaryOperator<Simulation> adjustment, Trial trial, Trace listener)
+      throws IOException {
+    Transcript transcript = new Transcript();
+    Sweep sweep = newSweep(trial.test());
+    Trace trace = Trace.all(CANCELLATION, transcript, listener);
+    Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
+    Path logDirectory = Files.createTempDirectory("glomers-logs");
+    logDirectories.add(logDirectory);
+    Run run;
+    // A log that cannot be written must not affect the verdict.
+    try (NodeLogs logs = new NodeLogs(logDirectory, MAX_LOG_BYTES_PER_NODE, (file, e) -> {})) {
+      run =
+          processes
+              .runner(adjustment, logs::tee)
+              .run(trial.test(), trial.seed(), Trace.all(trace, recording.trace()));
+    }
+    Run judged = judge.judge(trial, run, transcript);
+
+    Outcome outcome =
+        Outcome.of(
+            trial, sweep, judged, transcript, Optional.of(new RealRun(recording, logDirectory)));
+    if (judged.valid() && !outcome.hasFailed()) {
+      Directories.deleteTree(logDirectory); // No report will need these logs.
+    }
+    return outcome;
+  }
+
+  /** The part's limits apply only to the sweep of an official test. */
+  private Sweep newSweep(OfficialTest test) {
+    int index = ladder.indexInPart(test);
+    if (index >= 0) {
+      TestSpec official = spec.but().optionsOf(test, List.of(part.tests().get(index))).build();
+      return new Sweep(TestCase.allOf(official, part).get(index));
+    }
+    TestSpec changed = spec.but().optionsOf(test, part.tests()).build();
+    return new Sweep(new TestCase(changed, part, part.name(), test), /* official= */ false);
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Path directory : logDirectories) {
+      Directories.deleteTree(directory);
+    }
+  }
+
+  /**
+   * Checks that a run of real processes says something about the nodes.
+   *
+   * @throws BuildFailure if the program has exited at its start, and does so without any input too
+   */
+  void requireStartedProgram(Outcome outcome) throws IOException {
+    Run run = outcome.run();
+    if (run.operations() == 0
+        && !run.valid()
+        && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
+        && exited.exitStatus() != 0
+        && ((RealProcesses) nodes).exitsWithoutInput()) {
+      String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
+      throw new BuildFailure(
+          "the program cannot start, whatever it receives. %s. %s"
+              .formatted(exited.summary().replaceFirst("[.]$", ""), hint)
+              .strip()
+              .replaceFirst("[.]$", ""),
+          String.join("\n", exited.stderr().context()));
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.session.RunProgress;
+import dev.glomers.session.check.ladder.Trial.Outcome;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Decides when the trials of one part run. The {@link LadderClimb} announces the trials that it
+ * will probably need, and then asks for their outcomes in the order in which it judges them.
+ */
+interface TrialSchedule extends AutoCloseable {
+  /** Allows some trials to begin. A trial that has been announced before does not run again. */
+  default void announce(List<Trial> trials) {}
+
+  /**
+   * Returns the outcome of a trial, which need not have been announced.
+   *
+   * @throws dev.glomers.support.error.UserError if the run allows no verdict
+   */
+  Outcome await(Trial trial, Progress progress) throws IOException;
+
+  /** Ends the trials whose outcomes nobody has asked for. */
+  @Override
+  default void close() {}
+
+  /** Returns a schedule that runs each trial on demand, which suits a run that never waits. */
+  static TrialSchedule onDemand(TrialRunner runner) {
+    return (trial, progress) -> {
+      RunProgress position = new RunProgress(trial.test(), /* nanoTime= */ null);
+      progress.follow(() -> position.describe().after(trial.description()));
+      return runner.run(trial, position);
+    };
+  }
+}

@@ -1,0 +1,160 @@
+package dev.glomers.session.check.report;
+
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Console.Style;
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.Part;
+import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.ladder.PartResult.NoProgram;
+import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.selection.CheckResult;
+import dev.glomers.session.check.selection.PartStatus;
+import dev.glomers.session.check.selection.PartStatus.Origin;
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.ReplayCommand;
+import dev.glomers.sweep.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The table of all parts, with the user's figures beside the textbook's and the official limits.
+ *
+ * <pre>
+ *                                     msgs/op         median ms            max ms
+ * part         result         you  book limit   you  book limit   you  book limit
+ * 3d-broadcast passed        22.1    24    30   188   170   400   201   196   600
+ * </pre>
+ */
+final class ProgressTable {
+  private static final List<Figure> FIGURES =
+      List.of(Figure.MSGS_PER_OP, Figure.LATENCY_MEDIAN, Figure.LATENCY_MAX);
+
+  private static final String NAME_FORMAT = "%-12s ";
+  private static final String RESULT_FORMAT = "%-12s";
+  private static final String FIGURE_FORMAT = " %5s %5s %5s";
+  private static final int LABELS_WIDTH = 25;
+  private static final int FIGURE_WIDTH = 18;
+
+  private final Console out;
+
+  /** The figures for which the terminal has room. */
+  private final List<Figure> figures;
+
+  ProgressTable(Console out) {
+    this.out = out;
+    int count = (Layout.current().width() - LABELS_WIDTH) / FIGURE_WIDTH;
+    figures = FIGURES.subList(0, Math.min(count, FIGURES.size()));
+  }
+
+  void print(CheckResult result) {
+    out.println("");
+    printHeading("", "", figure -> ("%" + FIGURE_WIDTH + "s").formatted(figure));
+    printHeading("part", "result", unused -> FIGURE_FORMAT.formatted("you", "book", "limit"));
+    result.shownParts().forEach(part -> printRow(part, result.statusOf(part)));
+    for (String line : Layout.current().paragraph("", legendOf(result.statuses()))) {
+      out.printStyled(out.style(line, Style.FAINT));
+    }
+    printCommands(result);
+  }
+
+  private void printCommands(CheckResult result) {
+    Optional<PartStatus> weak =
+        result.statuses().stream().filter(status -> isWeak(status.result())).findFirst();
+    // The check of a single part explains the weakness itself.
+    if (weak.isPresent() && result.shownParts().size() > 1) {
+      String part = Course.numberOf(weak.get().part());
+      out.printCommand("to explain a weakness:", ReplayCommand.formatCheck(result.spec(), part));
+    }
+    if (!result.statuses().stream().allMatch(PartStatus::isCurrent)) {
+      out.printCommand(
+          "to test today's programs:", ReplayCommand.formatCheck(result.spec(), PartSelector.ALL));
+    }
+  }
+
+  private static String legendOf(List<PartStatus> statuses) {
+    List<Origin> origins = statuses.stream().map(PartStatus::origin).toList();
+    List<String> legend = new ArrayList<>(List.of("book: our textbook solution"));
+    if (statuses.stream().anyMatch(status -> isWeak(status.result()))) {
+      legend.add("weak: passed, with a weakness");
+    }
+    if (origins.stream().anyMatch(origin -> origin != Origin.THIS_CHECK)) {
+      legend.add("( ): the result of an earlier check");
+    }
+    if (origins.contains(Origin.EARLIER_VERSION)) {
+      legend.add("*: of an earlier version of your program or of Glomers");
+    }
+    return String.join("; ", legend);
+  }
+
+  private void printHeading(String name, String result, Function<Figure, String> toCells) {
+    String line = (NAME_FORMAT + RESULT_FORMAT).formatted(name, result) + cells(toCells);
+    out.printStyled(out.style(line, Style.BOLD));
+  }
+
+  private void printRow(Part part, Optional<PartStatus> status) {
+    Figures own = status.map(known -> known.result().figures()).orElse(Figures.NONE);
+    Figures textbook = Course.lessonOf(part).map(Lesson::textbook).orElse(Figures.NONE);
+    String cells = cells(figure -> cellsOf(figure, own, textbook, part.limit()));
+    String label = RESULT_FORMAT.formatted(status.map(ProgressTable::labelOf).orElse(""));
+    String styled = status.map(known -> style(label, known.result().verdict())).orElse(label);
+    out.printStyled((NAME_FORMAT.formatted(part.name()) + styled + cells).stripTrailing());
+  }
+
+  private String style(String label, Verdict verdict) {
+    return switch (verdict) {
+      case PASSED -> out.style(label, Style.GREEN);
+      case INCONCLUSIVE, NO_VERDICT -> out.style(label, Style.BOLD);
+      case FAILED -> out.style(label, Style.BOLD, Style.RED);
+    };
+  }
+
+  /** Most parts have no latency, and some no messages. Their zeros would hide the other figures. */
+  private static String cellsOf(Figure figure, Figures own, Figures textbook, Figures limit) {
+    List<String> cells = Stream.of(own, textbook, limit).map(each -> format(each, figure)).toList();
+    return cells.stream().allMatch(cell -> cell.isEmpty() || cell.equals("0"))
+        ? " ".repeat(FIGURE_WIDTH)
+        : FIGURE_FORMAT.formatted(cells.toArray());
+  }
+
+  /** A fraction of a millisecond says nothing about a solution. */
+  private static String format(Figures values, Figure figure) {
+    return values
+        .find(figure)
+        .map(value -> Figures.format(figure == Figure.MSGS_PER_OP ? value : Math.rint(value)))
+        .orElse("");
+  }
+
+  private String cells(Function<Figure, String> toCells) {
+    return figures.stream().map(toCells).collect(Collectors.joining());
+  }
+
+  private static String labelOf(PartStatus status) {
+    String label = labelOf(status.result());
+    return switch (status.origin()) {
+      case THIS_CHECK -> label;
+      case SAME_MODULE, SIMILAR_PROGRAM -> "(" + label + ")";
+      case EARLIER_VERSION -> "(" + label + ")*";
+    };
+  }
+
+  private static String labelOf(PartResult result) {
+    return switch (result.verdict()) {
+      case PASSED -> isWeak(result) ? "weak" : "passed";
+      case INCONCLUSIVE -> "inconclusive";
+      case NO_VERDICT -> "no verdict";
+      case FAILED -> result instanceof NoProgram ? "" : "FAILED";
+    };
+  }
+
+  private static boolean isWeak(PartResult result) {
+    return result.verdict() == Verdict.PASSED && result instanceof Passed pass && pass.isWeak();
+  }
+}

@@ -1,0 +1,131 @@
+package dev.glomers.session.check.report;
+
+import dev.glomers.session.beans.Fingerprint;
+import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.session.project.ProjectFile;
+import dev.glomers.session.project.ProjectSources;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reports each change of a project's source. A file that is written again with the same content has
+ * not changed, so a build that generates source causes no endless restarts.
+ *
+ * <p>The watcher polls, because Java's {@code WatchService} takes seconds on macOS and misses the
+ * changes in a Docker mount.
+ */
+public final class SaveWatcher {
+  /** The files of one kind of project. */
+  public interface Changes {
+    /** Returns a file that has changed since the last look, relative to the working directory. */
+    Optional<Path> findChange() throws IOException;
+  }
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  /** The pause between scans is at least this multiple of a scan's duration. */
+  private static final int PAUSE_FACTOR = 10;
+
+  /** Finds the project, which may begin to exist during the watch. */
+  private final Supplier<Path> root;
+
+  private final Optional<UserProgram> namedProgram;
+  private final Map<Path, Optional<String>> hashesByFile = new HashMap<>();
+  private ProjectSources sources;
+
+  /** The programs, whose settings tell their source from the products of their builds. */
+  private List<ProgramSettings> programs;
+
+  /** Takes the first look at the files. {@link #findChange} takes the further ones. */
+  public SaveWatcher(Supplier<Path> root, Optional<UserProgram> namedProgram) throws IOException {
+    this.root = root;
+    this.namedProgram = namedProgram;
+    programs = readPrograms();
+    sources = scan();
+    sources.files().forEach(file -> hashesByFile.put(file, sources.hashOf(file)));
+  }
+
+  /**
+   * Starts a thread that passes one changed file of each save to a consumer, until the process
+   * ends.
+   */
+  public static void start(Changes changes, Consumer<Path> onSave) {
+    Tasks.newDaemon("files", () -> poll(changes, onSave)).start();
+  }
+
+  /** Takes the first look at the inputs of a Quarkus project. */
+  public static Changes ofBeans(Path root) throws IOException {
+    AtomicReference<Fingerprint> latest = new AtomicReference<>(Fingerprint.ofRun(root));
+    return () -> {
+      Fingerprint now = Fingerprint.ofRun(root);
+      return now.findDifference(latest.getAndSet(now))
+          .map(file -> ProgramSettings.fromWorkingDirectory(root.resolve(file)).normalize());
+    };
+  }
+
+  private static void poll(Changes changes, Consumer<Path> onSave) {
+    while (true) {
+      long startNanos = System.nanoTime();
+      try {
+        changes.findChange().ifPresent(onSave);
+      } catch (IOException | UserError e) {
+        Notice.printOnce("cannot watch the files: " + e.getMessage());
+      }
+      long pauseNanos = PAUSE_FACTOR * (System.nanoTime() - startNanos);
+      LockSupport.parkNanos(Math.max(pauseNanos, POLL_INTERVAL.toNanos()));
+    }
+  }
+
+  /** Returns a file that has changed since the last look, relative to the working directory. */
+  public Optional<Path> findChange() throws IOException {
+    ProjectSources earlier = sources;
+    sources = scan();
+    if (sources.touchedSince(earlier).stream().anyMatch(file -> file.endsWith(ProjectFile.NAME))) {
+      programs = readPrograms();
+      sources = scan();
+    }
+    Optional<Path> changed = Optional.empty();
+    for (Path file : sources.touchedSince(earlier)) {
+      Optional<String> hash = sources.hashOf(file);
+      if (!hash.equals(hashesByFile.getOrDefault(file, Optional.empty()))) {
+        changed = Optional.of(ProgramSettings.fromWorkingDirectory(file).normalize());
+      }
+      hashesByFile.put(file, hash);
+    }
+    return changed;
+  }
+
+  private ProjectSources scan() throws IOException {
+    try {
+      return ProjectSources.scan(root.get(), programs);
+    } catch (UserError programIsTooLarge) {
+      // The check reports the mistake, and the save that repairs it must be seen.
+      return ProjectSources.scan(root.get(), List.of());
+    }
+  }
+
+  private List<ProgramSettings> readPrograms() {
+    if (namedProgram.isPresent()) {
+      return List.of(ProgramSettings.of(root.get(), namedProgram.get()));
+    }
+    try {
+      return ProjectFile.read(root.get()).programs();
+    } catch (IOException | UserError | ConfigurationException invalid) {
+      return List.of(); // The check reports the mistake.
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.glomers.session.check.report;
+
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.part.Part;
+import dev.glomers.session.check.ladder.Finding;
+import dev.glomers.session.check.ladder.PartResult.Failed;
+import dev.glomers.session.check.ladder.PartResult.NoProgram;
+import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.ladder.PartResult.Untested;
+import dev.glomers.session.check.selection.CheckResult;
+import dev.glomers.session.check.selection.PartStatus;
+import dev.glomers.session.check.selection.PartStatus.Origin;
+import dev.glomers.session.course.Course;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.sweep.Verdict;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.catalog.Workloads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts the results of a check into sentences, which the report and the watch screen share. */
+final class StatusText {
+  /** The kinds whose rules the runtime keeps for a bean. */
+  private static final List<AnomalyKind> KEPT_BY_RUNTIME =
+      List.of(CommonAnomalies.NO_INIT, CommonAnomalies.NOT_A_MESSAGE, CommonAnomalies.LATE_ANSWER);
+
+  private StatusText() {}
+
+  /** Says how a part has fared, and whose program was tested. */
+  static String describe(PartStatus status) {
+    Part part = status.part();
+    String program = status.programName();
+    if (status.result() instanceof Passed pass) {
+      return "%s %s: %s".formatted(part, labelOf(pass), describePass(status, pass));
+    } else if (status.result() instanceof Failed failed) {
+      Finding failure = failed.failure();
+      return "%s FAILED: %s ran %s, and %s."
+          .formatted(part, program, where(failure.isSimulated()), failure.summary());
+    } else if (status.result() instanceof Untested untested) {
+      return "%s has no verdict, because %s could not be tested: %s"
+          .formatted(part, program, untested.reason());
+    }
+    List<String> sentences = new ArrayList<>(List.of("No program answers %s yet.".formatted(part)));
+    sentences.addAll(((NoProgram) status.result()).advice());
+    return String.join(" ", sentences);
+  }
+
+  private static String labelOf(Passed pass) {
+    return pass.verdict() == Verdict.INCONCLUSIVE ? "is inconclusive" : "passed";
+  }
+
+  private static String describePass(PartStatus status, Passed pass) {
+    if (status.origin() != Origin.THIS_CHECK) {
+      return "an earlier check tested the same build of %s.".formatted(status.programName());
+    }
+    String ran =
+        "%s ran %s (%s)".formatted(status.programName(), where(pass.isSimulated()), pass.basis());
+    return ran + pass.finding().map(finding -> ", but " + finding.summary()).orElse("") + ".";
+  }
+
+  private static String where(boolean isSimulated) {
+    return isSimulated ? "in the simulator" : "as real processes";
+  }
+
+  /** Returns the conclusion of a check in which no part needs work, if it covered several parts. */
+  static Optional<String> describeSuccess(CheckResult result) {
+    List<PartStatus> answers = result.answers();
+    if (answers.size() < 2 || !result.unsolved().isEmpty()) {
+      return Optional.empty();
+    }
+    long remembered = answers.stream().filter(status -> !status.isCurrent()).count();
+    long inconclusive =
+        answers.stream().filter(status -> status.result().verdict() != Verdict.PASSED).count();
+    if (remembered == 0 && inconclusive == 0) {
+      boolean isWholeCourse = answers.size() == Course.lessons().size();
+      return Optional.of(
+          (isWholeCourse ? "All %d parts pass." : "The %d tested parts pass.")
+              .formatted(answers.size()));
+    }
+    List<String> sentences = new ArrayList<>(List.of("No part is left to solve."));
+    if (inconclusive > 0) {
+      sentences.add("Inconclusive results: %d of %d.".formatted(inconclusive, answers.size()));
+    }
+    if (remembered > 0) {
+      sentences.add("Results from earlier checks: %d of %d.".formatted(remembered, answers.size()));
+    }
+    return Optional.of(String.join(" ", sentences));
+  }
+
+  static String titleOf(Part part) {
+    return Course.lessonOf(part)
+        .map(lesson -> "Part " + lesson.number() + ": " + lesson.title())
+        .orElse("Part " + part.name());
+  }
+
+  /** Returns the task of a part, followed by every rule that can fail the part. */
+  static List<String> taskOf(PartStatus status, Layout layout) {
+    Part part = status.part();
+    List<String> lines = new ArrayList<>();
+    Course.lessonOf(part).ifPresent(lesson -> lines.addAll(layout.paragraph("", lesson.task())));
+    AnomalyCatalog ofWorkload = Workloads.named(part.tests().get(0).workload()).anomalies();
+    for (String rule : ofWorkload.requirementsOf(part.tests())) {
+      lines.addAll(layout.paragraph("- ", rule));
+    }
+    // These rules are nearly the same in every part, so they share one item.
+    List<String> commonRules =
+        new ArrayList<>(CommonAnomalies.ANOMALIES.requirementsOf(part.tests()));
+    if (status.isBean()) {
+      KEPT_BY_RUNTIME.forEach(kind -> commonRules.remove(kind.basis().rule()));
+    }
+    lines.addAll(layout.paragraph("- ", String.join(" ", commonRules)));
+    return lines;
+  }
+}

@@ -1,0 +1,123 @@
+package dev.glomers.session.check.selection;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.Part;
+import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.project.CacheDirectory;
+import dev.glomers.support.text.Notice;
+import dev.glomers.support.text.TextFiles;
+import dev.glomers.sweep.Verdict;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Remembers which parts of a project have passed. Each part has its own file, so that two checks at
+ * the same time keep each other's results. A part whose file is missing or damaged is tested again.
+ */
+final class ProgressStore {
+  /** The one file in which release 1b6999d kept all parts. It is read, but never written. */
+  private static final String LEGACY_FILE = "results.json";
+
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
+
+  /**
+   * The last test of a part. Of a test that did not pass, only the verdict and the sources are
+   * kept.
+   *
+   * @param sourcesHash covers the program's source files, and the tests that it took
+   * @param buildHash covers the compiler's output and the tests; empty if nothing was compiled
+   */
+  @RegisterForReflection(targets = {Entry.class, Figure.class, Verdict.class})
+  record Entry(
+      String sourcesHash,
+      String buildHash,
+      Verdict verdict,
+      boolean isSimulated,
+      Map<Figure, Double> figures,
+      boolean isWeak,
+      List<String> caveats) {
+
+    static Entry of(String sourcesHash, String buildHash, PartResult result) {
+      return result instanceof Passed pass
+          ? new Entry(
+              sourcesHash,
+              buildHash,
+              pass.verdict(),
+              pass.isSimulated(),
+              pass.figures().values(),
+              pass.isWeak(),
+              pass.caveats())
+          : new Entry(sourcesHash, "", result.verdict(), false, Map.of(), false, List.of());
+    }
+
+    Optional<Passed> pass() {
+      return verdict.allowsProgress()
+          ? Optional.of(
+              new Passed(
+                  verdict,
+                  isSimulated,
+                  /* basis= */ "",
+                  new Figures(figures),
+                  isWeak,
+                  caveats,
+                  Optional.empty()))
+          : Optional.empty();
+    }
+  }
+
+  private final CacheDirectory directory;
+
+  ProgressStore(CacheDirectory directory) {
+    this.directory = directory;
+  }
+
+  Optional<Entry> find(Part part) {
+    try {
+      JsonNode entry =
+          Files.exists(directory.resolve(fileOf(part)))
+              ? MAPPER.readTree(directory.resolve(fileOf(part)).toFile())
+              : readLegacyEntry(part);
+      return Optional.ofNullable(MAPPER.treeToValue(entry, Entry.class));
+    } catch (IOException missingOrDamaged) {
+      return Optional.empty();
+    }
+  }
+
+  /** The hashes of that release cannot be compared with ours, so its passes count as outdated. */
+  private JsonNode readLegacyEntry(Part part) throws IOException {
+    JsonNode all = MAPPER.readTree(directory.resolve(LEGACY_FILE).toFile());
+    JsonNode result = all.path(part.name()).path("result");
+    String verdict = result.path("verdict").asText();
+    ObjectNode entry = MAPPER.createObjectNode().put("sourcesHash", "").put("buildHash", "");
+    entry.put("verdict", verdict.replace("WEAK", "PASSED")).put("isWeak", verdict.equals("WEAK"));
+    entry.put("isSimulated", result.path("isSimulated").asBoolean());
+    entry.set("figures", result.get("figures"));
+    entry.putArray("caveats");
+    return entry;
+  }
+
+  void put(Part part, Entry entry) {
+    try {
+      TextFiles.replace(directory.create().resolve(fileOf(part)), MAPPER.writeValueAsString(entry));
+    } catch (IOException e) {
+      Notice.printOnce(
+          "the next check will test all parts again, because %s cannot be written"
+              .formatted(directory.path()));
+    }
+  }
+
+  private static String fileOf(Part part) {
+    return part.name() + ".result.json";
+  }
+}
