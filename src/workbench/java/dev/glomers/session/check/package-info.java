@@ -8,17 +8,15 @@
  *   <li>An interrupt cancels whatever is running.
  * </ol>
  *
- * <p>Begin with {@link dev.glomers.session.check.selection.Check}. The classes form three layers:
+ * <p>{@link dev.glomers.session.check.CheckSession} connects three layers. Each layer is a package
+ * that depends only on those below it:
  *
  * <ul>
- *   <li><b>Which parts run.</b> {@code Check} takes the parts' programs from an {@code Assignment},
- *       and passes them to the {@code BuildPipeline}. {@code RememberedPasses} says which tests are
- *       unnecessary. This layer reaches the machine only through a {@code Builder} and a {@code
- *       PartTester}.
- *   <li><b>How one part is tested.</b> {@code LadderClimb} runs the trials of a {@code Ladder} with
- *       a {@code TrialRunner}, and {@code FailureExplainer} makes a {@code Finding} of a failure.
- *   <li><b>What the user sees.</b> {@code CheckSession} prints a {@code CheckReport}, or starts the
- *       {@code WatchLoop}, which prints a {@code WatchScreen} after each save.
+ *   <li>{@code report} shows the results, once or after each save;
+ *   <li>{@code selection} decides which parts to check, and builds their programs;
+ *   <li>{@code ladder} runs the tests of one part.
  * </ul>
+ *
+ * <p>Begin with {@link dev.glomers.session.check.selection.Check}.
  */
 package dev.glomers.session.check;
