@@ -219,6 +219,20 @@ class LadderTest {
   }
 
   @Test
+  void nodesThatExchangeNoMessagesAreStillSearchedForRaces() {
+    Ladder ladder =
+        new Ladder(Parts.find().get("5a"), /* isSimulated= */ true, /* canBePreempted= */ true);
+    Search search = new Search(Search.Budget.OF_MODULES);
+
+    search.beginLaterRounds(/* usesNetwork= */ false, Duration.ZERO);
+
+    assertThat(ladder.conditions().round(2))
+        .filteredOn(search::hasBudgetFor)
+        .flatMap(trial -> trial.test().nemesis())
+        .containsExactly("interleaving");
+  }
+
+  @Test
   void messageLossExposesARetryThatIsAppliedTwice() {
     Ladder ladder = new Ladder(Parts.find().get("4"));
     Simulation simulation =

@@ -49,6 +49,10 @@ final class Conditions {
   /** Interleaving holds back each request, so that a client makes no more operations a second. */
   private static final double INTERLEAVED_RATE_PER_CLIENT = 50;
 
+  /** Interleaving finds most kinds of races sooner, so it gets more turns. */
+  private static final List<Fault> RACING_FAULTS =
+      List.of(Fault.INTERLEAVING, Fault.PREEMPTION, Fault.INTERLEAVING, Fault.INTERLEAVING);
+
   private static final int MAX_RACING_SECONDS = 5;
 
   /** The work of an operation grows with the cluster, so a larger cluster gets fewer operations. */
@@ -109,12 +113,6 @@ final class Conditions {
     return trials;
   }
 
-  /** Returns only those trials of a round that look for a race inside a node. */
-  List<Trial> racesOfRound(long number) {
-    int index = kinds.indexOf(Kind.RACING_HANDLERS);
-    return index < 0 ? List.of() : List.of(round(number).get(index));
-  }
-
   /** Returns the first round's long partition, if the official test has partitions. */
   List<Trial> longPartition() {
     return kinds.contains(Kind.LONG_PARTITION) ? firstRound().subList(0, 1) : List.of();
@@ -144,7 +142,7 @@ final class Conditions {
             yield "a test whose messages take up to %d ms longer".formatted(JITTER_MILLIS);
           }
           case RACING_HANDLERS -> {
-            Fault fault = inTurn(List.of(Fault.INTERLEAVING, Fault.PREEMPTION), round);
+            Fault fault = inTurn(RACING_FAULTS, round);
             double rate =
                 Math.min(official.rate(), INTERLEAVED_RATE_PER_CLIENT * official.clients());
             int seconds = (int) Math.min(MAX_RACING_SECONDS, Math.ceil(operations / rate));
@@ -181,7 +179,8 @@ final class Conditions {
 
   private double drawOperations(Kind kind, long round, RandomGenerator random) {
     double ofSmallRun = OPERATIONS_TIMES_NODES / Math.max(2, official.nodeCount());
-    if (round == 0) {
+    // A race needs many requests, and gains nothing from many short runs.
+    if (round == 0 || kind == Kind.RACING_HANDLERS) {
       return kind == Kind.LONG_PARTITION ? LONG_PARTITION_OPERATIONS : ofSmallRun;
     }
     // Jitter never pauses, so it would add up in the final reads of a large run.

@@ -34,9 +34,6 @@ import java.util.stream.Stream;
  * test may still fail. One instance checks its part once.
  */
 public final class LadderClimb {
-  /** The number of later rounds for nodes that exchange no messages. */
-  private static final int ROUNDS_OF_RACES = 8;
-
   private final Part part;
   private final TrialRunner runner;
   private final TrialSchedule schedule;
@@ -161,13 +158,11 @@ public final class LadderClimb {
    */
   private Optional<Outcome> searchLaterRounds(boolean nodesCommunicate) throws IOException {
     Conditions conditions = ladder.conditions();
-    boolean searchesOnlyRaces = !nodesCommunicate && searchTime.isZero();
-    search.beginLaterRounds(searchTime);
+    search.beginLaterRounds(nodesCommunicate, searchTime);
     Optional<Outcome> failure = Optional.empty();
-    for (long round = 1; failure.isEmpty() && search.needsAnotherRound(); round++) {
-      List<Trial> trials =
-          searchesOnlyRaces ? conditions.racesOfRound(round) : conditions.round(round);
-      if (trials.isEmpty() || (searchesOnlyRaces && round > ROUNDS_OF_RACES)) {
+    for (long round = 1; failure.isEmpty(); round++) {
+      List<Trial> trials = conditions.round(round).stream().filter(search::hasBudgetFor).toList();
+      if (trials.isEmpty()) {
         break;
       }
       schedule.announce(trials);

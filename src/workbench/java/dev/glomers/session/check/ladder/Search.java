@@ -15,25 +15,26 @@ final class Search {
   /**
    * The size of the later rounds.
    *
-   * @param work the number of messages that the rounds may deliver
+   * @param networkWork the number of messages for the trials that vary the network
+   * @param raceWork the number of messages for the trials that look for a race inside a node
    * @param workPerNode the number of messages that cost as much as starting a node
    */
-  record Budget(long work, int workPerNode) {
+  record Budget(long networkWork, long raceWork, int workPerNode) {
     /** This is about as much as the official test of part 6 takes. */
-    static final Budget OF_BEANS = new Budget(60_000, 20);
+    static final Budget OF_BEANS = new Budget(60_000, 0, 20);
 
     /** A module needs several times as long for a message. */
-    static final Budget OF_MODULES = new Budget(30_000, 60);
+    static final Budget OF_MODULES = new Budget(22_000, 12_000, 60);
 
     /** Each round of real processes lasts half a minute, so the user has to ask for them. */
-    static final Budget OF_PROCESSES = new Budget(0, 0);
+    static final Budget OF_PROCESSES = new Budget(0, 0, 0);
   }
 
   private final Budget budget;
   private int runCount;
   private long longestPartitionNanos;
-  private long work;
-  private long workLimit;
+  private long networkWorkLeft;
+  private long raceWorkLeft;
   private long deadlineNanos;
 
   Search(Budget budget) {
@@ -43,8 +44,13 @@ final class Search {
   /** Counts a run of any test. */
   void count(Outcome outcome) {
     runCount++;
-    work +=
+    long work =
         outcome.run().messages() + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
+    if (outcome.trial().looksForRace()) {
+      raceWorkLeft -= work;
+    } else {
+      networkWorkLeft -= work;
+    }
     long startNanos = 0;
     for (Transcript.FaultEvent event : outcome.transcript().faultEvents()) {
       if (event.isStart()) {
@@ -58,15 +64,18 @@ final class Search {
   /**
    * Begins the later rounds.
    *
+   * @param usesNetwork whether the nodes send messages to each other or to a store
    * @param extraTime the time for which the user wants the search to last at least
    */
-  void beginLaterRounds(Duration extraTime) {
-    workLimit = work + budget.work();
+  void beginLaterRounds(boolean usesNetwork, Duration extraTime) {
+    networkWorkLeft = usesNetwork ? budget.networkWork() : 0;
+    raceWorkLeft = budget.raceWork();
     deadlineNanos = System.nanoTime() + extraTime.toNanos();
   }
 
-  boolean needsAnotherRound() {
-    return work < workLimit || System.nanoTime() - deadlineNanos < 0;
+  boolean hasBudgetFor(Trial trial) {
+    long workLeft = trial.looksForRace() ? raceWorkLeft : networkWorkLeft;
+    return workLeft > 0 || System.nanoTime() - deadlineNanos < 0;
   }
 
   /** Returns a phrase such as {@code 57 runs, with partitions of up to 20 s}. */

@@ -8,6 +8,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.Verdict;
@@ -24,6 +25,11 @@ import java.util.stream.LongStream;
  * @param description names the test for the user, such as {@code a test with message loss}
  */
 record Trial(String description, OfficialTest test, long seed) {
+  /** Returns whether this trial interrupts the threads of its nodes. */
+  boolean looksForRace() {
+    return test.nemesis().stream().anyMatch(id -> Fault.withId(id).orElseThrow().preemptsThreads());
+  }
+
   /** Returns the trials of one test with the seeds from 1 to {@code count}. */
   static List<Trial> withSeeds(String description, OfficialTest test, int count) {
     return LongStream.rangeClosed(1, count)
