@@ -49,9 +49,21 @@ final class Conditions {
   /** Interleaving holds back each request, so that a client makes no more operations a second. */
   private static final double INTERLEAVED_RATE_PER_CLIENT = 50;
 
-  /** Interleaving finds most kinds of races sooner, so it gets more turns. */
-  private static final List<Fault> RACING_FAULTS =
-      List.of(Fault.INTERLEAVING, Fault.PREEMPTION, Fault.INTERLEAVING, Fault.INTERLEAVING);
+  /**
+   * One way to make handlers race.
+   *
+   * @param hasHotKey whether all requests use the same key. They then come at half the rate, so
+   *     that later writes do not cover up the damage before a client has read it.
+   */
+  private record Race(Fault fault, boolean hasHotKey) {}
+
+  /** The rounds take these in turn. Interleaving finds most races sooner, so it has more turns. */
+  private static final List<Race> RACES =
+      List.of(
+          new Race(Fault.INTERLEAVING, /* hasHotKey= */ false),
+          new Race(Fault.PREEMPTION, /* hasHotKey= */ false),
+          new Race(Fault.INTERLEAVING, /* hasHotKey= */ true),
+          new Race(Fault.INTERLEAVING, /* hasHotKey= */ true));
 
   private static final int MAX_RACING_SECONDS = 5;
 
@@ -142,13 +154,7 @@ final class Conditions {
             yield "a test whose messages take up to %d ms longer".formatted(JITTER_MILLIS);
           }
           case RACING_HANDLERS -> {
-            Fault fault = inTurn(RACING_FAULTS, round);
-            double rate =
-                Math.min(official.rate(), INTERLEAVED_RATE_PER_CLIENT * official.clients());
-            int seconds = (int) Math.min(MAX_RACING_SECONDS, Math.ceil(operations / rate));
-            test.timeLimit(Math.min(seconds, official.timeLimit()))
-                .nemesis(List.of(fault.id()))
-                .nemesisInterval(ENDLESS_INTERVAL_SECONDS);
+            provoke(inTurn(RACES, round), test, operations);
             yield "a test in which a node's handlers run at the same time";
           }
           case BUSY_MACHINE -> {
@@ -175,6 +181,17 @@ final class Conditions {
           }
         };
     return new Trial(description, test.build(), seed);
+  }
+
+  private void provoke(Race race, OfficialTest.Builder test, double operations) {
+    double maxRate = INTERLEAVED_RATE_PER_CLIENT * official.clients();
+    double seconds = Math.ceil(operations / Math.min(official.rate(), maxRate));
+    test.timeLimit((int) Math.min(seconds, Math.min(MAX_RACING_SECONDS, official.timeLimit())))
+        .nemesis(List.of(race.fault().id()))
+        .nemesisInterval(ENDLESS_INTERVAL_SECONDS);
+    if (race.hasHotKey()) {
+      test.keyCount(1).rate(Math.min(official.rate(), maxRate / 2));
+    }
   }
 
   private double drawOperations(Kind kind, long round, RandomGenerator random) {
