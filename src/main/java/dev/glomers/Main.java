@@ -1,7 +1,7 @@
 package dev.glomers;
 
 import dev.glomers.config.CommandLineProperties;
-import dev.glomers.part.Parts;
+import dev.glomers.part.PartSources;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.startup.JvmSettings;
 import dev.glomers.startup.NodeApplication;
@@ -74,7 +74,7 @@ public final class Main {
 
   private static void configure(StartMode mode, StartOptions options) {
     CommandLineProperties.set(options.properties());
-    Parts.setUserDirectory(options.partsDirectory());
+    PartSources.setUserDirectory(options.partsDirectory());
     ProcessConfig.select(options, mode);
     JvmSettings.hideEnvFileFromQuarkus(mode);
   }

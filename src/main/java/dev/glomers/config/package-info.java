@@ -12,8 +12,8 @@
  * <ol>
  *   <li>{@code Main} passes the {@code -D} options to {@link
  *       dev.glomers.config.CommandLineProperties}, which makes them system properties.
- *   <li>{@code startup.ProcessConfig} asks {@code part.Parts} for the sources of part 3d. {@link
- *       dev.glomers.config.source.ConfigFiles} reads them, among them {@code
+ *   <li>{@code startup.ProcessConfig} asks {@code part.PartSources} for the sources of part 3d.
+ *       {@link dev.glomers.config.source.ConfigFiles} reads them, among them {@code
  *       config/application.properties} with {@code %3d-broadcast.glomers.gossip.interval=335ms}.
  *   <li>Quarkus starts, and passes its configuration builder to {@code ProcessConfig}. The builder
  *       already has the environment and the system properties, and {@link

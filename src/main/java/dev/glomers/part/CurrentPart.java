@@ -1,5 +1,6 @@
 package dev.glomers.part;
 
+import dev.glomers.config.ThreadConfig;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -8,23 +9,15 @@ import org.jspecify.annotations.Nullable;
  * so code that a node reaches through static methods, such as logging, looks up its part here.
  */
 public final class CurrentPart {
-  private static final ThreadLocal<@Nullable Part> PART = new ThreadLocal<>();
-
   private CurrentPart() {}
 
   /** Returns the part that the current thread is simulating, or null if there is none. */
   public static @Nullable Part get() {
-    return PART.get();
+    return ThreadConfig.owner() instanceof Part part ? part : null;
   }
 
   /** Calls an action with the given current part, and then restores the previous current part. */
   public static <T> T callWith(@Nullable Part part, Supplier<T> action) {
-    Part previous = PART.get();
-    PART.set(part);
-    try {
-      return action.get();
-    } finally {
-      PART.set(previous);
-    }
+    return ThreadConfig.callWith(part, action);
   }
 }

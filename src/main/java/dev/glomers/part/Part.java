@@ -2,6 +2,7 @@ package dev.glomers.part;
 
 import dev.glomers.config.Configuration;
 import dev.glomers.config.DeclaredProperties;
+import dev.glomers.config.ThreadConfig;
 import dev.glomers.config.ValueOrigins;
 import dev.glomers.config.required.RequiredProperties;
 import dev.glomers.config.source.Ordinals;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The browser has no configuration files, so {@code PartPatches} in {@code src/browser} replaces
  * the methods of this class that read them. If you change such a method, change its patch too.
  */
-public final class Part {
+public final class Part implements ThreadConfig.Owner {
   private final String name;
   private final List<ConfigSource> files;
   private final Map<String, String> givenProperties;
@@ -74,11 +75,6 @@ public final class Part {
     return load().readUnvalidated(Solution.CHALLENGE_PROPERTY).orElse(Solution.NO_CHALLENGE);
   }
 
-  /** Returns whether the configuration describes a test. */
-  boolean hasWorkload() {
-    return load().readUnvalidated(PartConfig.WORKLOAD).isPresent();
-  }
-
   /** Returns the user's choice of a solution, which determines the {@link #challenge}. */
   public Solution solution() {
     return load().readUnvalidated(Solution.PROPERTY).map(Solution::new).orElse(Solution.TUNED);
@@ -101,7 +97,7 @@ public final class Part {
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
    */
   public List<OfficialTest> tests() {
-    return PartProperties.readTests(config(PartConfig.class).workload(), configuration());
+    return TestProperties.readTests(config(PartConfig.class).workload(), configuration());
   }
 
   /** Returns the kinds of faults that the part's solution tolerates, such as {@code partition}. */
@@ -122,7 +118,7 @@ public final class Part {
 
   /** Returns the performance limits that the official challenge sets for this part. */
   public Figures limit() {
-    return PartProperties.toFigures(config(PartConfig.class).limit());
+    return TestProperties.toFigures(config(PartConfig.class).limit());
   }
 
   /**
@@ -131,7 +127,7 @@ public final class Part {
    */
   public Figures goal() {
     return solution().equals(Solution.TUNED)
-        ? PartProperties.toFigures(config(PartConfig.class).goal())
+        ? TestProperties.toFigures(config(PartConfig.class).goal())
         : Figures.NONE;
   }
 
@@ -150,6 +146,7 @@ public final class Part {
    *
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
    */
+  @Override
   public SmallRyeConfig configuration() {
     return load().values();
   }

@@ -11,9 +11,9 @@ import java.util.OptionalDouble;
 /**
  * The properties under {@code glomers.part}, which say how a part is tested and judged.
  *
- * <p>The {@linkplain TestOption options of the official test}, such as {@code glomers.part.rate},
- * have the same prefix but are read separately. If a part has a second official test, the options
- * in which that test differs from the first have the prefix {@code glomers.part.again}.
+ * <p>The options of the official test, such as {@code glomers.part.rate}, have the same prefix but
+ * are read separately. If a part has a second official test, the options in which that test differs
+ * from the first have the prefix {@code glomers.part.again}.
  */
 @ConfigMapping(prefix = PartConfig.PREFIX)
 public interface PartConfig extends NeverDeferred {
@@ -91,10 +91,10 @@ public interface PartConfig extends NeverDeferred {
      */
     OptionalDouble msgsPerOp();
 
-    /** The bound on the {@linkplain Figures.Figure#LATENCY_MEDIAN median latency}. */
+    /** The bound on the median latency. */
     Optional<Duration> latencyMedian();
 
-    /** The bound on the {@linkplain Figures.Figure#LATENCY_MAX maximum latency}. */
+    /** The bound on the maximum latency. */
     Optional<Duration> latencyMax();
 
     /** The bound on the time for which an acknowledged write may stay invisible to readers. */

@@ -2,34 +2,58 @@ package dev.glomers.part;
 
 import dev.glomers.config.Configuration;
 import dev.glomers.config.DeclaredProperties;
-import dev.glomers.part.Figures.Figure;
-import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.ConfigValidationException.Problem;
-import io.smallrye.config.SmallRyeConfig;
-import java.time.Duration;
-import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-/** Knows which properties a part can set, and turns their values into its tests and limits. */
+/** Knows which properties a part can set, and builds the configuration of its nodes. */
 public final class PartProperties {
   /** The prefix of the properties that set the options of a part's test. */
-  private static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
+  static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
 
   /** The prefix of the properties in which a part's second test differs from its first. */
-  private static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
+  static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
+
+  /**
+   * The names of the workbench's {@code TestOption} constants. A node ignores their values, but
+   * needs the names to warn of a misspelled property.
+   */
+  static final List<String> TEST_OPTIONS =
+      List.of(
+          "nodes",
+          "node-count",
+          "concurrency",
+          "time-limit",
+          "rate",
+          "latency",
+          "latency-dist",
+          "topology",
+          "nemesis",
+          "nemesis-interval",
+          "availability",
+          "consistency-models",
+          "key-count",
+          "max-txn-length",
+          "max-writes-per-key",
+          "victims",
+          "heal",
+          "recovery",
+          "no-wrap-around",
+          "jitter",
+          "stalls",
+          "startup",
+          "faults",
+          "operations");
 
   private PartProperties() {}
 
   /** Returns the names of all properties that a part can set, except the deprecated ones. */
   public static Set<String> names() {
     Set<String> names = new LinkedHashSet<>();
-    for (TestOption<?> option : TestOption.ALL) {
+    for (String option : TEST_OPTIONS) {
       // A list may also be written with indexes, such as nemesis[0]=kill.
-      for (String suffix : List.of(option.name(), option.name() + "[*]")) {
+      for (String suffix : List.of(option, option + "[*]")) {
         names.add(FIRST_TEST_PREFIX + suffix);
         names.add(SECOND_TEST_PREFIX + suffix);
       }
@@ -41,42 +65,5 @@ public final class PartProperties {
   /** Returns the configuration that a real or a simulated node gets from a part's sources. */
   public static Configuration configurationOf(List<ConfigSource> sources) {
     return new Configuration(sources, new SolutionInterceptor(), PartProperties::names);
-  }
-
-  /** Reads a part's first test and, if it differs from the first, its second test. */
-  static List<OfficialTest> readTests(String workload, SmallRyeConfig config) {
-    try {
-      OfficialTest first = readOptions(OfficialTest.of(workload), FIRST_TEST_PREFIX, config);
-      OfficialTest second = readOptions(first.but(), SECOND_TEST_PREFIX, config);
-      return second.equals(first) ? List.of(first) : List.of(first, second);
-    } catch (IllegalArgumentException e) {
-      throw new ConfigValidationException(new Problem[] {new Problem(e.getMessage())});
-    }
-  }
-
-  /** Sets each test option that the configuration has under the prefix, and builds the test. */
-  private static OfficialTest readOptions(
-      OfficialTest.Builder test, String prefix, SmallRyeConfig config) {
-    for (TestOption<?> option : TestOption.ALL) {
-      // Reading every option as a list also accepts the indexed form, such as nemesis[0]=kill.
-      config
-          .getOptionalValues(prefix + option.name(), String.class)
-          .ifPresent(elements -> test.read(option, String.join(",", elements)));
-    }
-    return test.build();
-  }
-
-  /** Converts the bounds that a part sets to figures, whose times are in milliseconds. */
-  static Figures toFigures(PartConfig.Bounds bounds) {
-    Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-    bounds.msgsPerOp().ifPresent(bound -> figures.put(Figure.MSGS_PER_OP, bound));
-    bounds.latencyMedian().ifPresent(bound -> figures.put(Figure.LATENCY_MEDIAN, toMillis(bound)));
-    bounds.latencyMax().ifPresent(bound -> figures.put(Figure.LATENCY_MAX, toMillis(bound)));
-    bounds.worstLag().ifPresent(bound -> figures.put(Figure.WORST_LAG, toMillis(bound)));
-    return new Figures(figures);
-  }
-
-  private static double toMillis(Duration duration) {
-    return duration.toNanos() / 1e6;
   }
 }

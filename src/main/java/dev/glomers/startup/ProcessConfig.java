@@ -5,7 +5,7 @@ import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.config.source.Tuning;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
-import dev.glomers.part.Parts;
+import dev.glomers.part.PartSources;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
@@ -95,7 +95,7 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
    * @throws IllegalArgumentException if an environment variable is misspelled
    */
   public static void select(StartOptions options, StartMode mode) {
-    Parts parts = Parts.find();
+    PartSources parts = PartSources.find();
     parts.files().checkVariablesAndOptions(options.properties().keySet());
     Supplier<List<ConfigSource>> sources =
         () ->
@@ -111,7 +111,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     }
   }
 
-  private static List<ConfigSource> readAndCheckSourcesOfNode(StartOptions options, Parts parts) {
+  private static List<ConfigSource> readAndCheckSourcesOfNode(
+      StartOptions options, PartSources parts) {
     List<ConfigSource> sources = parts.sourcesOf(options.partOfNode(parts));
     List<ConfigSource> propertiesFiles = new ArrayList<>(sources);
     // The names in a .env file have been checked as variables.
@@ -180,7 +181,7 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
       return selected.get();
     }
     // The main method does not run in a @QuarkusTest, so only the profile can select a part.
-    Parts parts = Parts.find();
+    PartSources parts = PartSources.find();
     return parts.sourcesOf(parts.requestedByProfile().orElse(null));
   }
 

@@ -1,6 +1,6 @@
 package dev.glomers.startup;
 
-import dev.glomers.part.Parts;
+import dev.glomers.part.PartSources;
 import dev.glomers.part.Solution;
 import dev.glomers.support.error.UserError;
 import java.util.ArrayDeque;
@@ -48,7 +48,7 @@ public record StartOptions(
         addProperty(argument, rest, properties);
       } else if (hasValue(SOLUTION_OPTION, argument, rest)) {
         solution = takeValue(argument, rest);
-      } else if (hasValue(Parts.DIRECTORY_OPTION, argument, rest)) {
+      } else if (hasValue(PartSources.DIRECTORY_OPTION, argument, rest)) {
         partsDirectory = takeValue(argument, rest);
       } else {
         others.add(argument);
@@ -101,7 +101,7 @@ public record StartOptions(
    *
    * @throws UserError if the part is unknown, or if nothing selects a part or a challenge
    */
-  @Nullable String partOfNode(Parts parts) {
+  @Nullable String partOfNode(PartSources parts) {
     String name = namedPart();
     if (name != null) {
       return parts.resolveName(name).orElseThrow(() -> new UserError(parts.describeUnknown(name)));

@@ -75,7 +75,7 @@ class CommandReferenceTest {
         "main/launcher/cache.sh                      ; \\$\\{?([A-Z_]+)",
         "workbench/java/dev/glomers/sweep/Shard.java  ; \"([A-Z_]+)\"",
         "workbench/java/dev/glomers/session/maelstrom/Maelstrom.java ; \"([A-Z_]+)\"",
-        "main/java/dev/glomers/part/Parts.java       ; _VARIABLE = \"(\\w+)\""
+        "main/java/dev/glomers/part/PartSources.java ; _VARIABLE = \"(\\w+)\""
       })
   void environmentVariablesThatAFileReadsAreListed(String file, String pattern) throws IOException {
     List<String> variables = findAll(pattern, Files.readString(Path.of("src", file)));

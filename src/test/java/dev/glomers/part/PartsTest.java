@@ -48,7 +48,7 @@ class PartsTest {
   @Test
   void userDirectoryWithoutAnyPartFileIsRejected(@TempDir Path userDirectory) throws IOException {
     Files.writeString(userDirectory.resolve("mine.properties"), "");
-    assertThatThrownBy(() -> Parts.setUserDirectory(userDirectory.toString()))
+    assertThatThrownBy(() -> PartSources.setUserDirectory(userDirectory.toString()))
         .hasMessageContainingAll(
             "--parts", userDirectory.toString(), "application-<part>.properties");
   }

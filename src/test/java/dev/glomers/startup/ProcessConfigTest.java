@@ -3,13 +3,13 @@ package dev.glomers.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.PartProperties;
-import dev.glomers.part.Parts;
+import dev.glomers.part.PartSources;
 import org.junit.jupiter.api.Test;
 
 class ProcessConfigTest {
   @Test
   void commonPropertiesExistAndSpareEveryBuiltInPartTheClassIndex() {
-    Parts parts = Parts.find();
+    PartSources parts = PartSources.find();
     assertThat(ProcessConfig.COMMON_PROPERTIES).isSubsetOf(PartProperties.names());
     assertThat(
             parts.files().sourcesOf(parts.names()).stream()

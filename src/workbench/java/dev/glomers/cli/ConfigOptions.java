@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.part.Parts;
+import dev.glomers.part.PartSources;
 import dev.glomers.startup.StartOptions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +15,13 @@ import picocli.CommandLine.ScopeType;
 final class ConfigOptions {
 
   @Option(
-      names = Parts.DIRECTORY_OPTION,
+      names = PartSources.DIRECTORY_OPTION,
       paramLabel = "<directory>",
       scope = ScopeType.INHERIT,
       description =
           "A directory that defines your own parts, in files named"
               + " application-<part>.properties. Default: the environment variable "
-              + Parts.DIRECTORY_VARIABLE
+              + PartSources.DIRECTORY_VARIABLE
               + ".")
   @Nullable String directory;
 

@@ -4,6 +4,7 @@ import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.source.ConfigFiles;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartProperties;
+import dev.glomers.part.PartSources;
 import dev.glomers.part.Parts;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
@@ -38,7 +39,7 @@ public final class NodeLauncher {
     List<String> options = new ArrayList<>();
     Path userDirectory = files.userDirectory();
     if (userDirectory != null) {
-      options.addAll(List.of(Parts.DIRECTORY_OPTION, userDirectory.toString()));
+      options.addAll(List.of(PartSources.DIRECTORY_OPTION, userDirectory.toString()));
     }
     propertiesOf(part).forEach((name, value) -> options.add("-D" + name + "=" + value));
     // The files in quarkus.config.locations may have relative paths.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.PartSources;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Simulation;
 import io.smallrye.config.EnvConfigSource;
@@ -119,7 +120,7 @@ class LegacyPropertiesTest {
 
   /** Returns a mutable list of the sources of a part that consists of one file. */
   private static List<ConfigSource> sourcesOf(Path file) {
-    List<ConfigSource> sources = Parts.find().sourcesOf(null);
+    List<ConfigSource> sources = PartSources.find().sourcesOf(null);
     sources.add(ConfigFile.read(file).toSource(266));
     return sources;
   }
