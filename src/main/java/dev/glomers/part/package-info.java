@@ -4,22 +4,21 @@
  * and gives the options and the performance limits of the official test. The tuning of all parts is
  * in {@code config/application.properties}.
  *
- * <p>Begin at {@link dev.glomers.part.Part}. The other classes answer three questions.
+ * <p>The classes in {@code src/main} configure a node. Begin at {@link PartSources}, which finds a
+ * part by its name and lists its files. {@code PartProfiles} holds the rules by which a Quarkus
+ * profile counts as a part. A {@link Solution} selects the challenge, and {@code
+ * SolutionInterceptor} puts that choice into the configuration. {@link PartProperties} and {@link
+ * PartConfig} declare the properties of a part's file, so that a node can warn of a misspelled
+ * name.
  *
- * <ul>
- *   <li><b>Which parts exist?</b> {@link dev.glomers.part.Parts} finds a part by its name, and
- *       {@code PartProfiles} holds the rules by which a Quarkus profile counts as a part. {@link
- *       dev.glomers.part.CurrentPart} tells static code which part its thread is simulating.
- *   <li><b>What do a part's nodes run?</b> A {@link dev.glomers.part.Solution} selects the
- *       challenge, and {@code SolutionInterceptor} puts that choice into the configuration.
- *   <li><b>How is a part tested?</b> A test is a workload with a value for each {@link
- *       dev.glomers.part.TestOption}, and {@link dev.glomers.part.Figures} limit the measurements
- *       of its runs. {@link dev.glomers.part.PartProperties} reads both from the properties under
- *       {@code glomers.part}, which {@link dev.glomers.part.PartConfig} describes.
- * </ul>
+ * <p>The classes in {@code src/workbench} say how a part is tested. Begin at {@code Part}, which
+ * the catalog {@code Parts} creates. A test is a workload with a value for each {@code TestOption},
+ * and {@code Figures} limit the measurements of its runs. {@code TestProperties} reads both from
+ * the properties under {@code glomers.part}. {@code CurrentPart} tells static code which part its
+ * thread is simulating.
  *
- * <p>The record {@link dev.glomers.part.OfficialTest} holds the parameters of <em>every</em> test,
- * also of a modified or shrunk test. It keeps its name because users' programs import it. In prose,
- * an "official test" is always a test that a part's file prescribes.
+ * <p>The record {@code OfficialTest} holds the parameters of <em>every</em> test, also of a
+ * modified or shrunk test. It keeps its name because users' programs import it. In prose, an
+ * "official test" is always a test that a part's file prescribes.
  */
 package dev.glomers.part;
