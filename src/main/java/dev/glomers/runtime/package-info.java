@@ -1,5 +1,5 @@
 /**
- * The API that a challenge is written against, and the small runtime that implements it.
+ * The API that a challenge is written against, and the internal classes that host a challenge.
  *
  * <p>A <em>challenge</em> is the program that every node of a cluster runs, such as a solution to
  * one of the Gossip Glomers exercises. A challenge never touches a thread, a clock, a file or
@@ -7,20 +7,24 @@
  * under Maelstrom (the test harness of the exercises), in the deterministic simulator and in the
  * browser.
  *
- * <h2>Writing a challenge</h2>
+ * <h2>The API of a challenge</h2>
  *
- * <p>Begin with {@link Challenge}, and then read:
+ * <p>Begin with {@link Challenge} and the {@link Cluster} that it starts in, and then read:
  *
  * <ul>
  *   <li>{@link Handlers}, to receive messages and reply to requests;
  *   <li>{@link MessageBus}, to send messages and make RPCs;
  *   <li>{@link Stages}, to continue once several RPCs have completed;
  *   <li>{@link Scheduler}, for time, timers and randomness;
- *   <li>{@link KvClient}, to use Maelstrom's key-value stores;
- *   <li>{@link Storage} and {@link GroupCommit}, to keep state across a crash;
- *   <li>{@link Observed} and {@link Invariants}, to let the simulator check and display a node's
- *       internal state.
+ *   <li>{@link KvClient} and its qualifier {@link Store}, to use Maelstrom's key-value stores;
+ *   <li>{@link Storage} and {@link GroupCommit}, with {@link Durability} and {@link
+ *       StorageException}, to keep state across a crash;
+ *   <li>{@link Observed}, {@link Invariants} and {@link Inspectable}, to let the simulator check
+ *       and display a node's internal state.
  * </ul>
+ *
+ * <p>{@code TsoClient} and the qualifiers {@code SeqKv}, {@code LinKv} and {@code LwwKv} are
+ * deprecated, and remain for released programs. {@link Store} replaces those qualifiers.
  *
  * <h2>Threads</h2>
  *
@@ -44,15 +48,21 @@
  * event loop ends the node with status 2, even if a handler's stage or a stage of the runtime has
  * caught that error.
  *
- * <h2>Hosting a challenge</h2>
+ * <h2>Internal classes, which host a challenge</h2>
  *
- * <p>{@link Node} dispatches incoming messages to a challenge, and {@link Messenger} sends the
- * outgoing ones through a {@link Transport}, unless a {@link ReplyDeadline} has passed. The real
- * process and the simulator both use these classes, and find a challenge's bugs with {@link
- * Watchdog}, {@link SwallowedErrors}, {@link NodeBug}, {@link NodeStack} and {@link WrongResults}.
- * All of them are internal, and a challenge does not need them.
+ * <p>The remaining classes are not part of the API, and may change in any release. Some are public
+ * because the real process, the simulator and this project's engines use them from other packages.
  *
- * <p>{@code TsoClient} and the qualifiers {@code SeqKv}, {@code LinKv} and {@code LwwKv} are
- * deprecated, and remain for released programs. {@link Store} replaces those qualifiers.
+ * <ul>
+ *   <li>{@link Node} dispatches incoming messages to the handlers in its {@link HandlerRegistry},
+ *       and reports to the simulator's {@link HandlerListener}.
+ *   <li>{@link Messenger} implements {@code MessageBus} on a {@link Transport}, and sends no reply
+ *       after its {@link ReplyDeadline}.
+ *   <li>{@link TimeoutEstimator} and {@link RequestAgeEstimator} estimate the network's delays.
+ *   <li>{@link Watchdog}, {@link NonBlockingFuture}, {@link SwallowedErrors}, {@link NodeBug},
+ *       {@link NodeStack} and {@link WrongResults} detect and report a challenge's bugs.
+ *   <li>{@link ConfigChecks} and {@link Deferred} are helpers of this project's engines and
+ *       solutions.
+ * </ul>
  */
 package dev.glomers.runtime;
