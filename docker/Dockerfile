@@ -33,6 +33,8 @@ RUN useradd --no-create-home --home-dir /results glomers \
   && install --directory --owner=glomers --group=glomers --mode=1777 /results
 # Maven and Go keep their caches in the home, which a user from docker run --user lacks
 ENV HOME=/results
+# Java ignores HOME for a user in /etc/passwd, where the base image has root and ubuntu (uid 1000)
+RUN sed -i -E 's#:/(root|home/[^:]+):#:/results:#' /etc/passwd
 USER glomers
 WORKDIR /results
 VOLUME /results

@@ -1,4 +1,5 @@
-# Runs every part's official test on the real Maelstrom, and checks the official limits and our goals.
+# Runs every part's official test on the real Maelstrom, and checks the official limits.
+# It does not enforce this project's stricter goals, which a correct run on a busy machine can miss.
 name: maelstrom
 on:
   push:
@@ -38,7 +39,7 @@ jobs:
             | tar --extract --bzip2 --directory "$RUNNER_TEMP"
           echo "MAELSTROM=$RUNNER_TEMP/maelstrom" >> "$GITHUB_ENV"
       - run: ./mvnw -q package -Dquickly
-      - run: target/glomers maelstrom ${{ matrix.part }} --goals
+      - run: target/glomers maelstrom ${{ matrix.part }}
       - name: Test the textbook solution, if the part has one
         run: |
           if ls target/textbook/${{ matrix.part }}-* >/dev/null 2>&1; then
