@@ -39,8 +39,8 @@
     <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
 
     <!-- Quarkus builds the application for each test class that it finds, even if a tag excludes
-         the class. The quick suite therefore names its one such class. -->
-    <quarkus-test.classes>**/SameAsArcQuarkusTest.java</quarkus-test.classes>
+         the class. The quick suite therefore names the classes that it runs. -->
+    <quarkus-test.classes>ApplicationQuarkusTest,SameAsArcQuarkusTest,UniqueIdsQuarkusTest</quarkus-test.classes>
 
     <!-- The profile selected-tests changes these. Many tests provoke the application's warnings on
          purpose, so their output goes to the reports in target. -->
