@@ -32,8 +32,8 @@ public final class Step {
    *     keeps the files of the node
    * @param preemptionProbability how likely the language's adapter is to switch threads at each
    *     point where it can; 0 disables preemption
-   * @param interleaves whether threads switch as the fault {@code interleaving} says, rather than
-   *     as {@code preemption} says
+   * @param interleaves whether threads switch as the fault "interleaving" says, rather than as
+   *     "preemption" says
    * @param randomSeed determines the preemptions, and all random numbers of a new guest
    * @param monotonicNanos the time on the guest's monotonic clock, which must be positive
    * @param wallClockNanos the time on the guest's wall clock, since 1970
