@@ -58,7 +58,7 @@ class DeploymentFilesTest {
     assertThat(dockerfile)
         .containsSubsequence(
             "ENV HOME=/results", "' /etc/passwd", "USER glomers", "VOLUME /results");
-    Matcher sed = Pattern.compile("RUN sed -i -E 's#(.+)#(.+)#' /etc/passwd").matcher(dockerfile);
+    Matcher sed = Pattern.compile("RUN sed [^']*'s#(.+)#(.+)#' /etc/passwd").matcher(dockerfile);
     assertThat(sed.find()).as("the image edits /etc/passwd").isTrue();
 
     assertThat(
