@@ -8,7 +8,7 @@ if [ -d ../config ]; then
   cp -R ../config/ quarkus-app/config
 fi
 
-# A profile is defined by a file of its own, or by keys that begin with %<profile>.
+# A profile is defined by a file of its own, or by keys that begin with %<profile> or %<a>,<b>.
 profiles() {
   for file in ../config/application-*.properties classes/application-*.properties; do
     name=${file#*/application-}
@@ -16,7 +16,8 @@ profiles() {
   done
   for file in ../config/application.properties classes/application.properties; do
     [ ! -e "$file" ] ||
-      LC_ALL=C sed -n 's/^[^#!%=]*%\([^.,]*\)\.glomers\.challenge[ =:].*/\1/p' "$file"
+      LC_ALL=C sed -n 's/^[^#!%=]*%\([^.]*\)\.glomers\.challenge[ =:].*/\1/p' "$file" |
+      LC_ALL=C tr , '\n' | LC_ALL=C sed '/^$/d'
   done
 }
 profiles | while IFS= read -r profile; do

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param msgId the ID that the sender gave this request; null if the sender wants no reply
  * @param inReplyTo the ID of the request that this message answers; null if it is not a reply
- * @param line the array that contains the message's line, and possibly other lines
+ * @param line the array that contains the message's line, and possibly other lines unless the
+ *     message is malformed
  * @param bodyOffset the index in {@code line} at which the body's JSON text starts
  * @param bodyLength the length of the body's JSON text, in bytes
  * @param problem a description of what is wrong with the line; null if the message is deliverable
@@ -133,6 +134,9 @@ public record Message(
 
   @Override
   public String toString() {
+    if (problem != null && (src == null || dest == null || bodyLength == 0)) {
+      return new String(line, UTF_8).strip();
+    }
     return src + " -> " + dest + " " + new String(line, bodyOffset, bodyLength, UTF_8);
   }
 

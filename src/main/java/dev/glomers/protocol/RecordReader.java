@@ -37,15 +37,24 @@ final class RecordReader implements ValueReader<Object> {
   /** Reads a whole record. Fields that are not components of the record are ignored. */
   @Override
   public Object read(JsonReader reader) throws IOException {
+    return read(reader, layout.isArray());
+  }
+
+  private Object read(JsonReader reader, boolean isArray) throws IOException {
     reader.requireNotNull();
     Builder builder = newBuilder();
-    if (layout.isArray()) {
+    if (isArray) {
       builder.readElements(reader);
     } else {
       layout.requireDistinctNames();
       reader.forEachField(name -> builder.readField(name, reader));
     }
     return builder.build();
+  }
+
+  /** Returns the reader for a message's body, which is an object even if the record is a tuple. */
+  ValueReader<?> forBody() {
+    return layout.isArray() ? reader -> read(reader, /* isArray= */ false) : this;
   }
 
   /** Returns an empty builder, for a caller that iterates over an object's fields itself. */

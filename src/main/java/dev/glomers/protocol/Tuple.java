@@ -4,5 +4,7 @@ package dev.glomers.protocol;
  * Marks a record whose JSON form is an array of its components, such as {@code ["r",1,null]},
  * instead of an object. {@code @JsonFormat(shape = ARRAY)} has the same effect, but reading the
  * first annotation takes a newly started node 20 ms, which would delay its first messages.
+ *
+ * <p>A tuple that is the whole body of a message is written and read as an object.
  */
 public interface Tuple {}

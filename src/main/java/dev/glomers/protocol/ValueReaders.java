@@ -56,11 +56,13 @@ final class ValueReaders {
   }
 
   /** Returns the reader for the body of a message. */
-  @SuppressWarnings("unchecked") // The mapper returns an instance of the class.
+  @SuppressWarnings("unchecked") // Each reader returns an instance of the class.
   static <T> ValueReader<T> forBody(Class<T> bodyClass) {
-    return BindingChoice.mapperTakesOver(bodyClass)
-        ? (ValueReader<T>) MapperFallback.bodyReader(bodyClass)
-        : of(bodyClass);
+    if (BindingChoice.mapperTakesOver(bodyClass)) {
+      return (ValueReader<T>) MapperFallback.bodyReader(bodyClass);
+    }
+    ValueReader<?> reader = of(bodyClass);
+    return (ValueReader<T>) (reader instanceof RecordReader record ? record.forBody() : reader);
   }
 
   static RecordReader forRecord(Class<?> recordType) {

@@ -36,6 +36,13 @@ class OfficialTestTest {
   }
 
   @Test
+  void flagThatIsFalseInAnyCaseIsOff() {
+    OfficialTest test = OfficialTest.of("echo").read(TestOption.NO_WRAP_AROUND, "FALSE").build();
+    assertThat(test.find(TestOption.NO_WRAP_AROUND)).contains(false);
+    assertThat(test.usesOnlyMaelstromOptions()).isTrue();
+  }
+
+  @Test
   void unsetNonMaelstromOptionsAreInheritedFromThePreviousTest() {
     OfficialTest previous = OfficialTest.of("echo").rate(7).with(TestOption.HEAL, "core").build();
     assertThat(OfficialTest.of("echo").build().after(previous))

@@ -25,6 +25,10 @@ class UnusualValuesTest {
     }
   }
 
+  record Chain(List<Chain> next) implements Tuple {}
+
+  record MappedTuple(@JsonAlias("n") List<Json> next) implements Tuple {}
+
   record Refusing(int value) {
     Refusing {
       validate(value);
@@ -72,6 +76,40 @@ class UnusualValuesTest {
 
     assertThat(encode(new Payload(value)).toString().lines()).hasSize(1);
     assertThat(transmit(new Payload(value)).body(Payload.class).value()).isEqualTo(value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Chain.class, MappedTuple.class})
+  void tupleSentAsAWholeBodyIsReadBack(Class<? extends Record> type) {
+    Record body = Json.ofTrustedText("[[[[]]]]").as(type);
+    Message message = transmit(body);
+
+    assertThat(message.toString()).contains("\"next\":[[[]]]");
+    assertThat(message.body(type)).isEqualTo(body);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Chain.class, Tree.class})
+  void nestingTooDeepForTheStackIsAMalformedRequest(Class<?> type) {
+    Json json = Json.ofTrustedText("[".repeat(200_000) + "]".repeat(200_000));
+
+    assertThatThrownBy(() -> json.as(type))
+        .isInstanceOfSatisfying(
+            RpcException.class, e -> assertThat(e.is(ErrorCode.MALFORMED_REQUEST)).isTrue());
+  }
+
+  @Test
+  void callersStackOverflowIsNotBlamedOnTheRequest() {
+    Message message = transmit(new Payload(Json.NULL));
+
+    assertThatThrownBy(
+            () ->
+                message.closedBody(
+                    "value",
+                    reader -> {
+                      throw new StackOverflowError();
+                    }))
+        .isInstanceOf(StackOverflowError.class);
   }
 
   @Test

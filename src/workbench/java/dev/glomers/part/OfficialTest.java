@@ -299,6 +299,7 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
   public boolean usesOnlyMaelstromOptions() {
     return TestOption.nonMaelstromOptions().stream()
         .filter(option -> !option.equals(TestOption.STARTUP))
+        .filter(option -> !Objects.equals(values.get(option), false)) // The flag is off.
         .allMatch(option -> Objects.equals(values.get(option), option.defaultValue()));
   }
 

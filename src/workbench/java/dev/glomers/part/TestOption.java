@@ -252,7 +252,7 @@ public record TestOption<T>(
       declare(
           "no-wrap-around",
           "",
-          text -> !text.equals("false"),
+          text -> !text.equalsIgnoreCase("false"),
           null,
           "Turn off the imitation of a bug in Maelstrom's seq-kv service, which serves the wrong"
               + " version to a client that lags more than 32 versions behind.");

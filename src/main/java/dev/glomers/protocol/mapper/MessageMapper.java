@@ -35,15 +35,26 @@ public final class MessageMapper {
 
   // These caches belong to one mapper, so they do not outlive a restart of the application.
   private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
+  private final Map<Type, ObjectReader> bodyReaders = new ConcurrentHashMap<>();
   private final Map<Class<?>, Set<String>> hiddenFields = new ConcurrentHashMap<>();
   private final Map<Class<?>, Boolean> declaresType = new ConcurrentHashMap<>();
   private final Set<Type> readableTypes = ConcurrentHashMap.newKeySet();
 
   /**
-   * Every value is read as the component of this record, so that the rules about null are the same
-   * for the value itself as for the components of the records inside it.
+   * Every value is read as the component of a record, so that the rules about null are the same for
+   * the value itself as for the components of the records inside it.
    */
-  record Root<T>(@JsonProperty(value = "value", required = true) T value) {}
+  interface Root<T> {
+    T value();
+  }
+
+  record ValueRoot<T>(@JsonProperty(value = "value", required = true) T value) implements Root<T> {}
+
+  /** The root for a message's body, which is an object even if its record is a tuple. */
+  record BodyRoot<T>(
+      @JsonProperty(value = "value", required = true) @JsonFormat(shape = JsonFormat.Shape.OBJECT)
+          T value)
+      implements Root<T> {}
 
   /** A body is written as the component of this record if it would otherwise be an array. */
   record AsObject(@JsonFormat(shape = JsonFormat.Shape.OBJECT) Object body) {}
@@ -81,8 +92,12 @@ public final class MessageMapper {
    * @throws IllegalArgumentException if Jackson cannot create the type
    */
   public Object read(byte[] text, Type type) throws IOException {
+    return read(
+        text, type, readers.computeIfAbsent(type, key -> createReader(ValueRoot.class, key)));
+  }
+
+  private static Object read(byte[] text, Type type, ObjectReader reader) throws IOException {
     JsonBuffer root = new JsonBuffer().raw(BEFORE_ROOT_VALUE).raw(text).put('}');
-    ObjectReader reader = readers.computeIfAbsent(type, this::createReader);
     try {
       Root<?> result = reader.readValue(root.bytes(), 0, root.length());
       if (result.value() == null) {
@@ -95,9 +110,9 @@ public final class MessageMapper {
     }
   }
 
-  private ObjectReader createReader(Type type) {
+  private ObjectReader createReader(Class<?> rootClass, Type type) {
     JavaType valueType = mapper.constructType(type);
-    return mapper.readerFor(mapper.getTypeFactory().constructParametricType(Root.class, valueType));
+    return mapper.readerFor(mapper.getTypeFactory().constructParametricType(rootClass, valueType));
   }
 
   /** Reads a body. The reserved fields are left out, or a {@code @JsonAnySetter} would get them. */
@@ -111,7 +126,9 @@ public final class MessageMapper {
           }
         });
     fields.put('}');
-    return read(fields.toByteArray(), bodyClass);
+    ObjectReader bodyReader =
+        bodyReaders.computeIfAbsent(bodyClass, key -> createReader(BodyRoot.class, key));
+    return read(fields.toByteArray(), bodyClass, bodyReader);
   }
 
   private Set<String> undeclaredReservedFields(Class<?> bodyClass) {

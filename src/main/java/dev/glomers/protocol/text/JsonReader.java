@@ -31,7 +31,13 @@ public final class JsonReader {
   /** The deepest nesting allowed within a value that is skipped or copied. */
   private static final int MAX_DEPTH = 10_000;
 
+  /** A stack overflow at a lesser depth is a bug of the caller, and not the fault of the text. */
+  private static final int MIN_OVERFLOW_DEPTH = 100;
+
   private final JsonLexer lexer;
+
+  /** The number of objects and arrays whose visit has begun and has not completed. */
+  private int visitDepth;
 
   /** The first token of the current value; null once the value is consumed, or if there is none. */
   private @Nullable JsonToken current;
@@ -62,16 +68,25 @@ public final class JsonReader {
    * @throws JsonSyntaxException if the part of the text that the function consumes is not JSON.
    *     Invalid UTF-8 in a string is reported only after the function has run, so that a node can
    *     still find the sender of a bad message.
-   * @throws JsonTypeException if a value does not have the type that the function expects
+   * @throws JsonTypeException if a value does not have the type that the function expects, or is
+   *     nested too deeply for a recursive function
    */
   public static <T> T read(byte[] utf8, int offset, int length, ValueReader<T> valueReader)
       throws IOException {
     JsonLexer lexer = new JsonLexer(utf8, offset, offset + length);
     JsonReader reader = new JsonReader(lexer);
     reader.current = lexer.hasMore() ? lexer.nextValue() : null;
-    T result = valueReader.read(reader);
-    lexer.requireUtf8();
-    return result;
+    try {
+      T result = valueReader.read(reader);
+      lexer.requireUtf8();
+      return result;
+    } catch (StackOverflowError overflow) {
+      // A fixed limit that is safe for every stack would refuse values that most stacks can hold.
+      if (reader.visitDepth < MIN_OVERFLOW_DEPTH) {
+        throw overflow;
+      }
+      throw new JsonTypeException("nested too deeply");
+    }
   }
 
   /** Returns the first token of the current value, or null if there is no unread value. */
@@ -171,6 +186,7 @@ public final class JsonReader {
   /** Reads an object by calling the visitor for each field, with the field's value as current. */
   public void forEachField(FieldVisitor visitor) throws IOException {
     consume(current == JsonToken.START_OBJECT, "not an object");
+    visitDepth++;
     while (lexer.nextMember('}')) {
       String name = lexer.nextName();
       if (hasUnpairedSurrogate(name)) {
@@ -184,11 +200,13 @@ public final class JsonReader {
       }
       skipUnreadValue();
     }
+    visitDepth--;
   }
 
   /** Reads an array by calling the visitor for each element, with the element as current. */
   public void forEachElement(ElementVisitor visitor) throws IOException {
     startArray();
+    visitDepth++;
     for (int index = 0; nextElement(); index++) {
       try {
         visitor.visit(index);
@@ -196,6 +214,7 @@ public final class JsonReader {
         throw e.inElement(index);
       }
     }
+    visitDepth--;
   }
 
   /**

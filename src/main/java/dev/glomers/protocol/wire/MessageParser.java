@@ -5,6 +5,7 @@ import dev.glomers.protocol.Message;
 import dev.glomers.protocol.text.JsonReader;
 import dev.glomers.protocol.text.JsonTypeException;
 import java.io.IOException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +30,18 @@ final class MessageParser {
 
   static Message parse(byte[] line, int offset, int length) {
     MessageParser parser = new MessageParser();
+    parser.bodyOffset = offset;
     try {
       JsonReader.read(line, offset, length, parser::readLine);
     } catch (IOException e) {
       parser.problem = "not JSON: " + e.getMessage();
     }
-    return parser.toMessage(line);
+    if (parser.problem == null || length == line.length) {
+      return parser.toMessage(line);
+    }
+    // A malformed message may have to quote its line, so its array must hold no other lines.
+    parser.bodyOffset -= offset;
+    return parser.toMessage(Arrays.copyOfRange(line, offset, offset + length));
   }
 
   private MessageParser readLine(JsonReader reader) throws IOException {

@@ -74,6 +74,13 @@ class BadInputTest {
     assertThat(decode(line).problem()).startsWith("not JSON: ").hasLineCount(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"hello", "[]", "{'body':{},oops", "{'src':'c1','dest':'n1','body':{oops"})
+  void lineWithoutAWholeEnvelopeIsQuotedAsItArrived(String line) {
+    Message message = Codec.decode(bytes("1\n" + line + "\n3"), 2, line.length());
+    assertThat(message.excerpt()).isEqualTo(line.replace('\'', '"'));
+  }
+
   @Test
   void invalidUtf8IsReportedAsNotJson() {
     byte[] line = bytes("{'src':'c1','dest':'n1','body':{'type':'t','x':'?'}}");
