@@ -2,6 +2,7 @@ package dev.glomers.browser.build;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.browser.config.PartProperties;
+import dev.glomers.config.Configuration;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
@@ -40,10 +41,20 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
                 method.hasAnnotation(JsonValue.class)
                     || method.isConstructor()
                     || isAccessor(method));
-    selectClasses(
-            type -> isProjectClass(type) && type.isInterface() && type.name().contains("Config"))
+    selectClasses(BrowserReflectionPolicy::mayBeConfigMapping)
         .reflectableMethods(ABSTRACT)
         .proxyable();
+  }
+
+  /**
+   * Returns whether an interface may be a configuration mapping or one of its groups. The package
+   * that reads the configuration has no mappings, and TeaVM cannot compile its use of SmallRye.
+   */
+  private static boolean mayBeConfigMapping(IntrospectClass<?> type) {
+    return isProjectClass(type)
+        && type.isInterface()
+        && type.name().contains("Config")
+        && !type.name().startsWith(Configuration.class.getPackageName() + ".");
   }
 
   private static boolean isProjectClass(IntrospectClass<?> type) {
