@@ -12,6 +12,11 @@ import java.util.Set;
  * But another server then still holds those entries or has received that vote, and refuses the
  * candidate. A candidate that depends on a recovering voter therefore waits for all servers, and
  * treats any refusal as a veto.
+ *
+ * <p>The wait is bounded, so writes may be lost if that other server is unreachable. Closing this
+ * gap needs an operator, because a server with an empty disk looks like one that starts late. For
+ * that reason, TigerBeetle has a separate {@code recover} command, and an etcd follower exits when
+ * it finds that it has lost entries.
  */
 final class VoteTally {
   private final int clusterSize;

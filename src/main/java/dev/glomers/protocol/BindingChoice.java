@@ -24,6 +24,16 @@ import java.util.Set;
  * Optional}, records, and classes with a static {@code @JsonCreator} method. The mapper reads every
  * other type. The mapper also <em>takes over</em> a class of such a shape, for reading and writing,
  * if the fast binding would ignore one of its annotations or a customization of the mapper.
+ *
+ * <p>The bindings agree on results and on refusals, with these exceptions:
+ *
+ * <ul>
+ *   <li>The mapper accepts Jackson's coercions, such as {@code "1"} for {@code 1}, and a string
+ *       with half of a surrogate pair. Neither binding accepts a fraction for an integer.
+ *   <li>The mapper refuses JSON that is nested about 1,000 levels deep or more.
+ *   <li>Only the mapper applies a {@code @JsonValue} method to the whole body of a message.
+ *   <li>The fast binding ignores a {@code @JsonValue} method of a collection class.
+ * </ul>
  */
 public final class BindingChoice {
   /** The classes that the fast binding reads in a single step. */
