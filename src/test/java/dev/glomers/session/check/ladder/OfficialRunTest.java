@@ -8,14 +8,19 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +73,43 @@ class OfficialRunTest {
         .isInstanceOfSatisfying(
             PartResult.Passed.class,
             pass -> assertThat(pass.caveats()).anyMatch(each -> each.contains("to catch up")));
+  }
+
+  @Test
+  void anomalyOfRealProcessesThatDoesNotRecurRemainsAWeakness() throws IOException {
+    FactoryNodes slow =
+        new FactoryNodes(
+            node -> new BatchingRegisters(node.bus(), node.scheduler(), 7, Integer.MAX_VALUE));
+    NodesUnderTest asProcesses =
+        new NodesUnderTest() {
+          @Override
+          public Run run(Part part, OfficialTest test, long seed, Trace trace) throws IOException {
+            return slow.run(part, test, seed, trace);
+          }
+
+          @Override
+          public Optional<String> buildHash() {
+            return Optional.empty();
+          }
+
+          @Override
+          public void close() {}
+        };
+    TestSpec spec = TestSpec.of("6c").properties(Map.of("glomers.part.rate", "100")).build();
+
+    Part part = PartSelector.select(spec).get(0);
+    FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
+
+    // The climb judges as for real processes, but the simulator supplies the runs.
+    try (TrialRunner real = new TrialRunner(spec, part, asProcesses);
+        TrialRunner simulated = new TrialRunner(spec, part, slow);
+        TrialSchedule schedule = TrialSchedule.onDemand(simulated)) {
+      FailureExplainer explainer = new FailureExplainer(part, simulated, files);
+      PartResult result = new LadderClimb(part, real, schedule, explainer, Duration.ZERO).climb();
+
+      assertThat(FactoryNodes.labelOf(result)).isEqualTo("WEAK");
+      assertThat(FactoryNodes.summaryOf(result)).contains("did not recur with more time");
+    }
   }
 
   @Test

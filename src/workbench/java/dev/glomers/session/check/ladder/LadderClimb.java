@@ -20,6 +20,7 @@ import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,13 +51,16 @@ public final class LadderClimb {
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
   private final Map<String, Outcome> weakOutcomes = new LinkedHashMap<>();
 
+  /** Runs of real processes whose anomaly did not recur with more time, perhaps only by luck. */
+  private final List<Outcome> unrepeated = new ArrayList<>();
+
   /** The sentences that limit what a pass of this part means. */
   private final Set<String> caveats = new LinkedHashSet<>();
 
   /** The messages of the trial that was judged last. */
   private Transcript latestTranscript = new Transcript();
 
-  private LadderClimb(
+  LadderClimb(
       Part part,
       TrialRunner runner,
       TrialSchedule schedule,
@@ -97,7 +101,7 @@ public final class LadderClimb {
    *
    * @throws UserError if a test that is no harder than the official test allows no verdict
    */
-  private PartResult climb() throws IOException {
+  PartResult climb() throws IOException {
     // The simulator's small tests include the long partition, for which real processes need as long
     // as for the official test.
     List<Trial> besideOfficial =
@@ -225,16 +229,14 @@ public final class LadderClimb {
   private PartResult toPass(List<Outcome> official, List<Outcome> harderFailures) {
     runner.busyLoop().ifPresent(loop -> weakOutcomes.put(CommonAnomalies.BUSY_LOOP.name(), loop));
     List<Outcome> weak =
-        Stream.concat(harderFailures.stream(), weakOutcomes.values().stream()).toList();
+        Stream.of(unrepeated, harderFailures, weakOutcomes.values())
+            .flatMap(Collection::stream)
+            .toList();
     Optional<Finding> finding = Optional.empty();
     if (!weak.isEmpty()) {
       Outcome shown = weak.get(0);
       Set<String> namedKinds = new HashSet<>(Set.of(shown.run().gravestAnomaly().kind()));
-      String how =
-          shown.hasFailed()
-              ? shown.trial().description() + ", which is harder than the official test, fails"
-              : shown.trial().description() + " shows a weakness";
-      finding = Optional.of(explainer.explain(shown, how));
+      finding = Optional.of(explainer.explain(shown, summarizeWeakness(shown)));
       for (Outcome other : weak.subList(1, weak.size())) {
         Anomaly weakness = other.run().gravestAnomaly();
         if (namedKinds.add(weakness.kind())) {
@@ -254,6 +256,18 @@ public final class LadderClimb {
         /* isWeak= */ finding.isPresent() || !failures.isEmpty(),
         List.copyOf(caveats),
         finding);
+  }
+
+  private String summarizeWeakness(Outcome weak) {
+    String test = weak.trial().description();
+    if (unrepeated.contains(weak)) {
+      return test
+          + " shows an anomaly that did not recur with more time. The nodes are slow to catch up, or have a rare bug";
+    }
+    return test
+        + (weak.hasFailed()
+            ? ", which is harder than the official test, fails"
+            : " shows a weakness");
   }
 
   private void noteCaveats(List<Outcome> official) {
@@ -331,13 +345,12 @@ public final class LadderClimb {
     if (withMoreTime.run().anomalies().stream().map(Anomaly::kind).anyMatch(kind::equals)) {
       return outcome;
     }
-    caveats.add(
-        "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
-            .formatted(trial.test().get(TestOption.RECOVERY)));
-    if (!runner.isSimulated()) {
+    if (runner.isSimulated()) {
       caveats.add(
-          "real runs differ, so the anomaly %s of the shorter run may also be a rare bug"
-              .formatted(kind));
+          "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
+              .formatted(trial.test().get(TestOption.RECOVERY)));
+    } else {
+      unrepeated.add(outcome);
     }
     return withMoreTime;
   }
