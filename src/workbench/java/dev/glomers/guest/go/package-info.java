@@ -28,7 +28,7 @@
  * GoInterleaving adapter.mjs      the same, with interleaving_threshold
  * GoRefusals     adapter.mjs      reported calls -1 to -6, such as a use of the network
  * GoObservation  go-observer.mjs  the script sets is_observed, and reads stack_pointer and
- *                                 running_goroutine; reported calls -101 to -105, such as a select
+ *                                 running_goroutine; reported calls -101 to -109, such as a select
  * </pre>
  *
  * <p>The engine calls only {@code adapter.mjs}. The other scripts run only in a run that records

@@ -43,15 +43,15 @@ final class GoPackages {
   /**
    * Returns the directories of the main packages. If several files of a directory have a main
    * function, each of these files is a program of its own, and is returned instead. The same holds
-   * outside a module, where Go builds no directory.
+   * for a lone file outside a module, where Go builds no directory.
    */
   List<Path> programs() {
     List<Path> programs = new ArrayList<>();
     filesByDirectory.forEach(
         (directory, files) -> {
           List<Path> mainFiles = files.stream().filter(GoPackages::hasMainFunction).toList();
-          programs.addAll(
-              mainFiles.size() == 1 && isInModule(directory) ? List.of(directory) : mainFiles);
+          boolean isPackage = mainFiles.size() == 1 && (files.size() > 1 || isInModule(directory));
+          programs.addAll(isPackage ? List.of(directory) : mainFiles);
         });
     return programs;
   }

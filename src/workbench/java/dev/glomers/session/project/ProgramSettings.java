@@ -146,7 +146,7 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
   }
 
   /** Returns the values without their keys, as a text that differs between programs. */
-  String describeValues() {
+  public String describeValues() {
     Map<String, String> values = new TreeMap<>();
     settings.forEach((name, setting) -> values.put(name, setting.value()));
     return values.toString();

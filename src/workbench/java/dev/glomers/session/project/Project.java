@@ -76,8 +76,13 @@ public final class Project {
       guesses.addAll(usersKeys.toLines(guess.getKey(), guess.getValue()));
     }
     file = usersKeys.with(guesses);
-    fileOnDisk = found.isGenerated() && !guesses.isEmpty() ? file : found;
+    fileOnDisk = found.isGenerated() ? file : found;
     hashes = new SourceHashes(sources, file.programs());
+    boolean needsFile = !guesses.isEmpty() || ProjectFile.existsIn(root);
+    boolean hasSaved =
+        needsFile
+            && found.isGenerated()
+            && withUnusedPrograms().save(/* isGuess= */ named.isEmpty());
     if (file.programs().isEmpty() && nodes.isEmpty()) {
       if (!search.tools().isEmpty()) {
         notices.accept(String.join("\n", describeUnusedPrograms()));
@@ -86,7 +91,7 @@ public final class Project {
     } else if (!guesses.isEmpty() && !found.isGenerated()) {
       notices.accept(
           "beyond %s, guessing %s".formatted(ProjectFile.NAME, String.join(", ", guesses)));
-    } else if (!guesses.isEmpty() && withUnusedPrograms().save(/* isGuess= */ named.isEmpty())) {
+    } else if (!guesses.isEmpty() && hasSaved) {
       notices.accept(
           "found programs for %s, and recorded them in %s, which you may edit"
               .formatted(String.join(", ", discovery.guesses().keySet()), ProjectFile.NAME));

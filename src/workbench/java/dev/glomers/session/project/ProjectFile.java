@@ -189,7 +189,7 @@ public final class ProjectFile {
     }
     Setting program = settings.remove("program");
     if (program != null) {
-      settings.keySet().removeAll(KINDS);
+      settings.clear();
       List<String> words = ShellWords.split(program.value());
       for (int i = 0; i < words.size(); i += 2) {
         UserError.throwUnless(

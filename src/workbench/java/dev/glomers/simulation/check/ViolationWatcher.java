@@ -110,7 +110,7 @@ public final class ViolationWatcher {
 
   /**
    * A check takes no time on the virtual clock. There, the pauses between the checks of a long
-   * history double, and the checks stop where an early end would save less than half of the run.
+   * history double, and the checks stop once the clock shows half of the time limit.
    */
   private long timeOfNextCheck(long startNanos) {
     long nowNanos = clock.nowNanos();

@@ -36,9 +36,13 @@ class GuessedProgramsTest {
   }
 
   private String outputOf(String argument) throws IOException {
+    return outputOf(argument, Duration.ZERO);
+  }
+
+  private String outputOf(String argument, Duration searchTime) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), machine.check(argument))
-        .print(0, Duration.ZERO);
+        .print(0, searchTime);
     return bytes.toString(UTF_8).replace("\\\n", "");
   }
 
@@ -177,5 +181,61 @@ class GuessedProgramsTest {
     assertPasses("3b");
     assertPasses("2");
     assertThat(file).hasContent(text);
+  }
+
+  @Test
+  void programThatFailsOneProbeGetsTheCommandThatShowsWhy() throws IOException {
+    machine.writeGoNode("node", "solves:1");
+
+    List<String> command = ShellWords.split(lineOf(outputOf("2"), "glomers check"));
+    checkGoProgram(command.get(2), Path.of(command.get(4)));
+
+    assertThat(machine.tests).endsWith("2 simulated");
+  }
+
+  @Test
+  void newProgramDoesNotInheritThePassesOfAnother() throws IOException {
+    machine.writeGoNode("broadcast-1", "solves:3a solves:3b solves:3c");
+    assertThat(outputOf("")).contains("FAILED 3d");
+
+    machine.writeGoNode("broadcast-2", "solves:3b");
+
+    assertThat(outputOf("")).contains("FAILED 3c");
+  }
+
+  @Test
+  void guessDoesNotOutliveTheLastNode() throws IOException {
+    machine.writeGoNode("echo", "solves:1");
+    machine.check("1");
+    Files.delete(root.resolve("echo/main.go"));
+
+    assertThatThrownBy(() -> machine.check("1")).hasMessageContaining("found no node");
+    assertThat(file).content().doesNotContain("1.go");
+  }
+
+  @Test
+  void printedLineAlsoReplacesTheBuildOfTheOldProgram() throws IOException {
+    Files.writeString(file, "4.go=old\n4.build=broken\n");
+    machine.writeGoNode("old", "");
+    machine.writeGoNode("counter", "solves:4");
+
+    Files.writeString(file, Files.readString(file) + lineOf(outputOf("4"), "4.program"));
+
+    assertPasses("4");
+  }
+
+  @Test
+  void goPackageWithoutAModuleKeepsAllItsFiles() throws IOException {
+    machine.write("echo/main.go", "package main\nfunc main() {} // solves:1 ");
+    machine.write("echo/node.go", "package main // in_reply_to");
+
+    assertPasses("1");
+  }
+
+  @Test
+  void commandThatExplainsAWeaknessKeepsTheSearch() throws IOException {
+    machine.writeGoNode("kafka", "solves:5a solves:5b solves:5c RARE");
+
+    assertThat(outputOf("5", Duration.ofSeconds(45))).contains("glomers check 5a --search 45s");
   }
 }

@@ -22,6 +22,7 @@ class ProgressStoreTest {
   private final Part part = Parts.find().get("1");
   private final ProgressStore.Entry entry =
       new ProgressStore.Entry(
+          "{go=.}",
           "sources",
           "build",
           Verdict.PASSED,
@@ -41,6 +42,18 @@ class ProgressStoreTest {
     store().put(part, entry);
 
     assertThat(store().find(part)).contains(entry);
+  }
+
+  @Test
+  void resultThatNamesNoProgramKeepsItsPass() throws IOException {
+    Files.writeString(
+        CacheDirectory.ofProject(root).create().resolve("1-echo.result.json"),
+        """
+        {"sourcesHash": "", "buildHash": "", "verdict": "PASSED", "isSimulated": true,
+         "figures": {}, "isWeak": false, "caveats": []}
+        """);
+
+    assertThat(store().find(part).flatMap(ProgressStore.Entry::pass)).isPresent();
   }
 
   @ParameterizedTest

@@ -26,7 +26,11 @@ public record CheckReport(Console out, CheckResult result) {
    * @param searchTime the value of {@code --search}, without which a rare failure would not recur
    */
   public void print(int hintCount, Duration searchTime) {
-    new ProgressTable(out).print(result.ofAskedParts());
+    List<String> searchOption =
+        searchTime.isZero()
+            ? List.of()
+            : List.of("--search", Math.max(1, searchTime.toSeconds()) + "s");
+    new ProgressTable(out).print(result.ofAskedParts(), searchOption);
     List<List<PartStatus>> problems = groupByCause(result.unsolved());
     List<PartStatus> shown =
         problems.isEmpty()
@@ -41,13 +45,13 @@ public record CheckReport(Console out, CheckResult result) {
       printExplanation(status);
     }
     if (!problems.isEmpty() && !(shown.get(0).result() instanceof Untested)) {
-      printHints(shown.get(0), hintCount, searchTime);
+      printHints(shown.get(0), hintCount, searchOption);
     }
     printConclusion(problems);
   }
 
   void printTable() {
-    new ProgressTable(out).print(result);
+    new ProgressTable(out).print(result, List.of());
   }
 
   void printTask(PartStatus status) {
@@ -84,16 +88,14 @@ public record CheckReport(Console out, CheckResult result) {
     out.printSection(status.otherPrograms());
   }
 
-  private void printHints(PartStatus status, int count, Duration searchTime) {
+  private void printHints(PartStatus status, int count, List<String> searchOption) {
     HintGiver hints = new HintGiver(out, status);
     for (int i = 0; i < count && hints.hasNext(); i++) {
       hints.printNext();
     }
     if (hints.hasNext()) {
       List<String> options = new ArrayList<>(List.of("--hints", Integer.toString(count + 1)));
-      if (!searchTime.isZero()) {
-        options.addAll(List.of("--search", Math.max(1, searchTime.toSeconds()) + "s"));
-      }
+      options.addAll(searchOption);
       String part = Course.numberOf(status.part());
       out.println("");
       out.printCommand(

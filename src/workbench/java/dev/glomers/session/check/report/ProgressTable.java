@@ -54,7 +54,8 @@ final class ProgressTable {
     figures = FIGURES.subList(0, Math.min(count, FIGURES.size()));
   }
 
-  void print(CheckResult result) {
+  /** Prints the table. The options are those without which a weakness might not recur. */
+  void print(CheckResult result, List<String> options) {
     out.println("");
     printHeading("", "", figure -> ("%" + FIGURE_WIDTH + "s").formatted(figure));
     printHeading("part", "result", unused -> FIGURE_FORMAT.formatted("you", "book", "limit"));
@@ -62,16 +63,18 @@ final class ProgressTable {
     for (String line : Layout.current().paragraph("", legendOf(result.statuses()))) {
       out.printStyled(out.style(line, Style.FAINT));
     }
-    printCommands(result);
+    printCommands(result, options);
   }
 
-  private void printCommands(CheckResult result) {
+  private void printCommands(CheckResult result, List<String> options) {
     Optional<PartStatus> weak =
         result.statuses().stream().filter(status -> isWeak(status.result())).findFirst();
     // The check of a single part explains the weakness itself.
     if (weak.isPresent() && result.shownParts().size() > 1) {
       String part = Course.numberOf(weak.get().part());
-      out.printCommand("to explain a weakness:", ReplayCommand.formatCheck(result.spec(), part));
+      out.printCommand(
+          "to explain a weakness:",
+          ReplayCommand.formatCheck(result.spec(), part, options.toArray(String[]::new)));
     }
     if (!result.statuses().stream().allMatch(PartStatus::isCurrent)) {
       out.printCommand(

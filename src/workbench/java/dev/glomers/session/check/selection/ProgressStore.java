@@ -35,11 +35,13 @@ final class ProgressStore {
    * The last test of a part. Of a test that did not pass, only the verdict and the sources are
    * kept.
    *
+   * @param program the settings that selected the program; empty if the file does not say
    * @param sourcesHash covers the program's source files, and the tests that it took
    * @param buildHash covers the compiler's output and the tests; empty if nothing was compiled
    */
   @RegisterForReflection(targets = {Entry.class, Figure.class, Verdict.class})
   record Entry(
+      String program,
       String sourcesHash,
       String buildHash,
       Verdict verdict,
@@ -48,9 +50,10 @@ final class ProgressStore {
       boolean isWeak,
       List<String> caveats) {
 
-    static Entry of(String sourcesHash, String buildHash, PartResult result) {
+    static Entry of(String program, String sourcesHash, String buildHash, PartResult result) {
       return result instanceof Passed pass
           ? new Entry(
+              program,
               sourcesHash,
               buildHash,
               pass.verdict(),
@@ -58,7 +61,8 @@ final class ProgressStore {
               pass.figures().values(),
               pass.isWeak(),
               pass.caveats())
-          : new Entry(sourcesHash, "", result.verdict(), false, Map.of(), false, List.of());
+          : new Entry(
+              program, sourcesHash, "", result.verdict(), false, Map.of(), false, List.of());
     }
 
     Optional<Passed> pass() {
@@ -88,6 +92,9 @@ final class ProgressStore {
           Files.exists(directory.resolve(fileOf(part)))
               ? MAPPER.readTree(directory.resolve(fileOf(part)).toFile())
               : readLegacyEntry(part);
+      if (entry instanceof ObjectNode fields && !fields.has("program")) {
+        fields.put("program", "");
+      }
       return Optional.ofNullable(MAPPER.treeToValue(entry, Entry.class));
     } catch (IOException missingOrDamaged) {
       return Optional.empty();

@@ -8,6 +8,7 @@ import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.ReplayCommand;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
@@ -108,7 +109,7 @@ final class ProjectAssignment extends RememberingAssignment {
   public List<String> describeOtherPrograms(Part part) {
     Optional<ProgramSettings> tested = programOf(part);
     if (tested.isEmpty()) {
-      return project.describeUnusedPrograms();
+      return describeCandidates(part);
     }
     String number = Course.numberOf(part);
     List<UserProgram> others =
@@ -120,14 +121,26 @@ final class ProjectAssignment extends RememberingAssignment {
     }
     List<String> lines = new ArrayList<>();
     lines.add("If another of your programs solves %s, try it:".formatted(number));
-    for (UserProgram other : others) {
-      String command =
-          ReplayCommand.formatCheck(request.spec().but().program(other).build(), number);
-      lines.addAll(CommandLayout.wrap("  ", command, Layout.current()));
-    }
+    others.forEach(other -> lines.addAll(commandThatTries(other, part)));
     lines.add("To keep it, add its line to the end of %s:".formatted(ProjectFile.NAME));
     others.forEach(other -> lines.add("  " + project.lineThatSelects(number, other)));
     return lines;
+  }
+
+  /** A program for several challenges loses a part whose probe fails, perhaps because of a bug. */
+  private List<String> describeCandidates(Part openPart) {
+    List<String> lines = new ArrayList<>(project.describeUnusedPrograms());
+    if (probedNodes.size() == 1) {
+      lines.add("If your program should answer this part's requests, see why it does not:");
+      lines.addAll(commandThatTries(probedNodes.get(0), openPart));
+    }
+    return lines;
+  }
+
+  private List<String> commandThatTries(UserProgram program, Part part) {
+    TestSpec spec = request.spec().but().program(program).build();
+    return CommandLayout.wrap(
+        "  ", ReplayCommand.formatCheck(spec, Course.numberOf(part)), Layout.current());
   }
 
   @Override

@@ -53,11 +53,14 @@ final class RememberedPasses implements BuildPipeline.PassFinder {
    *
    * @param isSuperseded whether the learner now changes the part's program for the next part
    */
-  boolean acceptsWithoutBuild(Part part, String sourcesHash, boolean isSuperseded) {
-    Optional<ResultOfBuild> pass = findLastPass(part, sourcesHash);
-    return reuse == Reuse.PROBABLE
-        && pass.isPresent()
-        && (isSuperseded || pass.get().origin() == Origin.SIMILAR_PROGRAM);
+  boolean acceptsWithoutBuild(ResultOfBuild pass, boolean isSuperseded) {
+    return reuse == Reuse.PROBABLE && (isSuperseded || pass.origin() == Origin.SIMILAR_PROGRAM);
+  }
+
+  /** Returns whether a part's last result is of another program, and not of an earlier version. */
+  boolean isOfAnotherProgram(Part part, String program) {
+    String tested = store.find(part).map(Entry::program).orElse("");
+    return !tested.isEmpty() && !tested.equals(program);
   }
 
   /** Returns the last pass of a part, however old it is. */
@@ -108,13 +111,15 @@ final class RememberedPasses implements BuildPipeline.PassFinder {
    * Records a result. A failure erases the part's pass. A result without a verdict keeps that pass
    * as the learner's progress, but makes it count as outdated.
    */
-  void record(Part part, String sourcesHash, ResultOfBuild tested) {
+  void record(Part part, String program, String sourcesHash, ResultOfBuild tested) {
     Optional<Passed> earlier = store.find(part).flatMap(Entry::pass);
-    if (tested.result().verdict() == Verdict.NO_VERDICT && earlier.isPresent()) {
-      store.put(part, Entry.of(/* sourcesHash= */ "", /* buildHash= */ "", earlier.get()));
+    if (tested.result().verdict() == Verdict.NO_VERDICT
+        && earlier.isPresent()
+        && !isOfAnotherProgram(part, program)) {
+      store.put(part, Entry.of(program, /* sourcesHash= */ "", /* buildHash= */ "", earlier.get()));
     } else {
       String buildHash = tested.buildHash().map(hash -> withTests(part, hash)).orElse("");
-      store.put(part, Entry.of(withTests(part, sourcesHash), buildHash, tested.result()));
+      store.put(part, Entry.of(program, withTests(part, sourcesHash), buildHash, tested.result()));
     }
   }
 

@@ -26,12 +26,16 @@ abstract class RememberingAssignment implements Assignment {
 
   @Override
   public Optional<ResultOfBuild> findLastPass(Part part) {
-    return sourcesHashOf(part).flatMap(hash -> passes.findLastPass(part, hash));
+    return programOf(part)
+        .filter(program -> !passes.isOfAnotherProgram(part, program.describeValues()))
+        .flatMap(program -> passes.findLastPass(part, sourcesHash(program)));
   }
 
   @Override
   public boolean maySkip(Part part) {
-    return passes.acceptsWithoutBuild(part, sourcesHashOf(part).orElseThrow(), isSuperseded(part));
+    return findLastPass(part)
+        .filter(pass -> passes.acceptsWithoutBuild(pass, isSuperseded(part)))
+        .isPresent();
   }
 
   /**
@@ -63,7 +67,8 @@ abstract class RememberingAssignment implements Assignment {
   public void record(Part part, ResultOfBuild tested) throws IOException {
     ProgramSettings program = programOf(part).orElseThrow();
     // After a save during the check, it is unknown which version of the source was tested.
-    passes.record(part, hasChanged(program) ? "" : sourcesHash(program), tested);
+    passes.record(
+        part, program.describeValues(), hasChanged(program) ? "" : sourcesHash(program), tested);
   }
 
   private Optional<String> sourcesHashOf(Part part) {
