@@ -2,13 +2,13 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.focus.Focus;
-import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import dev.glomers.simulation.network.ThreadDump.Stack;
+import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;

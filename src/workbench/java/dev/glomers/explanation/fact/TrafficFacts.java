@@ -2,10 +2,10 @@ package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.fact.Fact.Kind;
 import dev.glomers.explanation.focus.Focus;
-import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
+import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,13 +2,13 @@ package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.fact.Fact.Kind;
 import dev.glomers.explanation.focus.Focus;
-import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.explanation.focus.Subject;
 import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.List;

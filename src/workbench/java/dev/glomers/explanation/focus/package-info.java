@@ -3,7 +3,6 @@
  * dev.glomers.explanation.focus.Focus}, which has the anomaly's calls and the messages up to its
  * end. Its {@code Subject} recognizes the anomaly's key and value in messages of unknown format.
  * {@code ValuePath} follows that value from node to node, and asks {@code ValuePlaces} to tell data
- * from other numbers. {@code BodyText} abbreviates a message around the subject, and {@code
- * Phrases} formats the times and counts in sentences.
+ * from other numbers. {@code BodyText} abbreviates a message around the subject.
  */
 package dev.glomers.explanation.focus;

@@ -3,6 +3,7 @@ package dev.glomers.output.diagram;
 import dev.glomers.explanation.Row;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.support.text.Phrases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ final class MessageChart {
   }
 
   private static String timeOf(Row row) {
-    return "%.3f s".formatted(row.timeNanos() / 1e9);
+    return Phrases.time(row.timeNanos());
   }
 
   private static int widestStack(List<Row> rows) {

@@ -1,8 +1,8 @@
 package dev.glomers.output.report;
 
-import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.simulation.check.Timeouts;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.support.text.Phrases;
 import dev.glomers.sweep.InvalidSeeds;
 import dev.glomers.sweep.Sweep;
 import java.util.ArrayList;

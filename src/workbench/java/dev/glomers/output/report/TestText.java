@@ -1,10 +1,10 @@
 package dev.glomers.output.report;
 
-import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.support.text.Phrases;
 import java.util.List;
 
 /** Puts the size of a test into words. */

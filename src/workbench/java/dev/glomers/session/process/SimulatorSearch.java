@@ -1,6 +1,5 @@
 package dev.glomers.session.process;
 
-import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.Console;
@@ -20,6 +19,7 @@ import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Phrases;
 import dev.glomers.sweep.Sweep;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.glomers.simulation.workload;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.support.text.Phrases;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,7 +28,6 @@ public final class OperationText {
   private static final int MAX_QUOTE_LENGTH = 60;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final double NANOS_PER_SECOND = 1e9;
 
   private OperationText() {}
 
@@ -63,7 +63,7 @@ public final class OperationText {
 
   /** Returns the time at which an operation completed, such as {@code 5.759 s}. */
   public static String endTime(Operation operation) {
-    return "%.3f s".formatted(operation.completedAtNanos() / NANOS_PER_SECOND);
+    return Phrases.time(operation.completedAtNanos());
   }
 
   /** Returns a value that a node has sent, on one line and short enough for a sentence. */

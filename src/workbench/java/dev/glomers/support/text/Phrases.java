@@ -1,6 +1,6 @@
-package dev.glomers.explanation.focus;
+package dev.glomers.support.text;
 
-/** Formats the times and the counts in the sentences of facts. */
+/** Formats the times and the counts in sentences. */
 public final class Phrases {
   private Phrases() {}
 
