@@ -221,6 +221,9 @@
             <id>default-compile</id>
             <configuration>
               <proc>none</proc>
+              <!-- The JVM otherwise generates classes for string concatenation while a node starts.
+                   A compiler that does not know this option ignores it. -->
+              <compilerArgument>-XDstringConcat=inline</compilerArgument>
             </configuration>
           </execution>
         </executions>
