@@ -171,7 +171,7 @@ public final class Consensus {
     CompletableFuture<Raft> recovered = new NonBlockingFuture<>();
     Runnable onSubmit =
         () -> {
-          if (recovered.isDone()) {
+          if (recovered.isDone() && !recovered.isCompletedExceptionally()) {
             recovered.join().onCommandSubmitted();
           }
         };
@@ -194,7 +194,10 @@ public final class Consensus {
           if (failure == null) {
             Deferred.runReportingExceptions(scheduler, raft::start);
           } else {
-            agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage());
+            // A timer rejects the commands, so a callback that retries at once cannot loop forever.
+            scheduler.every(
+                timing.maxHeartbeatInterval(),
+                () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage()));
           }
         });
     // The start is deferred, because a node must reply to init before it sends anything.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.Suite;
 import dev.glomers.challenge.Configs;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.TestReply;
@@ -345,5 +346,17 @@ class ConsensusTest {
       maxRecords = Math.max(maxRecords, disks.recordCount("n0"));
     }
     assertThat(maxRecords).isLessThan(100);
+  }
+
+  @Test
+  void nodeThatCannotRecoverRejectsLaterCommandsToo() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 1);
+    cluster.node(0).kill();
+    disks.restore("n0", List.of(Json.of("not a record of Raft")));
+    cluster.node(0).start();
+    cluster.run(RECOVERY_TIME);
+    TestReply reply = add(cluster, 0, 1);
+    cluster.run(Duration.ofSeconds(1));
+    assertThat(reply.error()).isEqualTo(UNAVAILABLE);
   }
 }
