@@ -65,6 +65,9 @@ public final class Replica {
   /** The items that will be dropped once their replacements are durable, oldest request first. */
   private final Queue<PendingDrop> pendingDrops = new ArrayDeque<>();
 
+  /** How many items at the start of each log are known to be dropped, so a search can skip them. */
+  private final Map<String, Integer> droppedPrefixLengths = new HashMap<>();
+
   /** The number of arrivals that {@link #checkInvariants} has already checked. */
   private int checkedCount;
 
@@ -240,7 +243,14 @@ public final class Replica {
       int index = pendingDrops.remove().index();
       Arrival dropped = arrivals.get(index);
       arrivals.set(index, new Item(dropped.log(), dropped.end(), Json.NULL));
+      if (dropsItems() && dropped.end() == droppedPrefixLength(dropped.log()) + 1) {
+        droppedPrefixLengths.put(dropped.log(), dropped.end());
+      }
     }
+  }
+
+  private int droppedPrefixLength(String log) {
+    return droppedPrefixLengths.getOrDefault(log, 0);
   }
 
   /** Returns the number of arrivals that precede an item, whose position counts from 1. */
@@ -305,7 +315,8 @@ public final class Replica {
     Set<Integer> aboutToBeDropped = pendingDrops.stream().map(PendingDrop::index).collect(toSet());
     int length = length(ownLog());
     List<Arrival> items = new ArrayList<>();
-    for (int position = count + 1; position <= length; position++) {
+    int obsoleteCount = Math.min(droppedPrefixLength(ownLog()), length - 1);
+    for (int position = Math.max(count, obsoleteCount) + 1; position <= length; position++) {
       int index = indexOfItem(ownLog(), position);
       Arrival item = arrivals.get(index);
       if (position == length || !(aboutToBeDropped.contains(index) || isObsolete(item, version))) {

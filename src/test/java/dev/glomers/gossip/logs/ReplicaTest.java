@@ -9,6 +9,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.TestInvariants;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ReplicaTest {
@@ -210,5 +211,20 @@ class ReplicaTest {
     replica.markStable("n1.1", 2);
     replica.checkInvariants(invariants);
     assertThat(invariants.violatedConditions()).contains("the node holds every stable item");
+  }
+
+  @Test
+  void writeOfACounterDoesNotInspectAllOfItsEarlierTotals() {
+    // The replica asks whether the application drops items for each null item that it inspects.
+    AtomicInteger inspected = new AtomicInteger();
+    Replica counter = new Replica(new Incarnations("n1.1"), () -> inspected.incrementAndGet() > 0);
+    int adds = 1000;
+    counter.appendOwn(A);
+    for (int position = 2; position <= adds; position++) {
+      Item total = counter.appendOwn(Json.of(position));
+      counter.drop("n1.1", position - 1);
+      assertThat(counter.ownItemsAfter(0)).containsExactly(total);
+    }
+    assertThat(inspected).hasValueLessThan(2 * adds);
   }
 }
