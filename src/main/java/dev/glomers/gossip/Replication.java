@@ -142,6 +142,11 @@ public final class Replication implements Observed {
    *     is full
    */
   public void requireRoom() {
+    // The constructor calls the application before it creates the persister.
+    if (persister == null) {
+      throw new IllegalStateException(
+          "cannot add an item before the stage of Gossip.start has completed");
+    }
     persister.requireRoom();
   }
 

@@ -11,6 +11,7 @@ import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.TestInvariants;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,5 +231,19 @@ class GossipTest {
           .onBatch(peer, batchFrom(peer + ".0").hub("n1").to("n1.0").end(2).at(1).log(log).build());
     }
     assertThat(stableLogs).containsExactly("n3.0", "n2.0");
+  }
+
+  @Test
+  void addDuringTheStartFailsTheStartAndNamesTheRule() {
+    Gossip gossip = gossip("memory", "received");
+    CompletableFuture<Items> started = new CompletableFuture<>();
+    Function<Replication, Items> addsTooEarly =
+        replication -> {
+          replication.add(Json.of(1));
+          return IGNORE_ITEMS;
+        };
+    node.start((cluster, on) -> Deferred.forward(gossip.start(cluster, on, addsTooEarly), started));
+    assertThat(started).isCompletedExceptionally();
+    assertThatThrownBy(started::join).hasMessageContaining("the stage of Gossip.start");
   }
 }
