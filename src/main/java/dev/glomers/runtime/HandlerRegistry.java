@@ -63,12 +63,12 @@ final class HandlerRegistry implements Handlers {
      * @param onUnfitBody sees the exception before it is thrown, if the body does not fit its
      *     record
      */
-    @Nullable Object handle(Message message, Consumer<RpcException> onUnfitBody) {
+    @Nullable Object handle(Message message, BiConsumer<Handler<?>, RpcException> onUnfitBody) {
       Q body;
       try {
         body = message.body(bodyType);
       } catch (RpcException unfit) {
-        onUnfitBody.accept(unfit);
+        onUnfitBody.accept(this, unfit);
         throw unfit;
       }
       return function.apply(Objects.requireNonNull(message.src()), body);

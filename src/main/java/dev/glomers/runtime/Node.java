@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class Node {
   private final Consumer<String> logSink;
   private final @Nullable HandlerListener listener;
   private final Consumer<String> nodeLog = this::log;
+  private final BiConsumer<Handler<?>, RpcException> onUnfitBody = this::reportUnfitBody;
   private final HandlerRegistry handlers;
   private final Queue<Request> receivedBeforeInit = new ArrayDeque<>();
 
@@ -235,7 +237,7 @@ public final class Node {
       return;
     }
     try {
-      Object result = handler.handle(request.message(), unfit -> reportUnfitBody(handler, unfit));
+      Object result = handler.handle(request.message(), onUnfitBody);
       if (result instanceof CompletionStage<?> stage) {
         replyWhenComplete(request, handler, stage);
       } else {

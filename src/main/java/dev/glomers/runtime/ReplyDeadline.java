@@ -23,6 +23,8 @@ public final class ReplyDeadline {
   /** The age of a request at which the node starts to withhold the reply. */
   public static final Duration MAX_AGE = CLIENT_TIMEOUT.minus(SAFETY_MARGIN);
 
+  private static final long MAX_AGE_NANOS = MAX_AGE.toNanos();
+
   private final Message request;
   private final long earliestSendNanos;
   private final Consumer<String> log;
@@ -46,7 +48,7 @@ public final class ReplyDeadline {
    */
   public boolean withholdIfLate(Duration now) {
     long ageNanos = now.toNanos() - earliestSendNanos;
-    if (ageNanos < MAX_AGE.toNanos()) {
+    if (ageNanos < MAX_AGE_NANOS) {
       return false;
     }
     log.accept(

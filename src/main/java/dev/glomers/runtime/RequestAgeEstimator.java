@@ -34,7 +34,7 @@ final class RequestAgeEstimator {
    * Messages that arrive within this time count as one burst. The window is generous because a busy
    * machine delivers a burst slowly.
    */
-  private static final Duration BURST_WINDOW = Duration.ofMillis(50);
+  private static final long BURST_WINDOW_NANOS = Duration.ofMillis(50).toNanos();
 
   /** The arrival time of the most recent message from any sender. */
   private Duration lastArrival = Duration.ZERO;
@@ -63,7 +63,7 @@ final class RequestAgeEstimator {
 
   /** Records the arrival of a message from a peer or a service. */
   void recordServerMessage(Duration arrival) {
-    boolean startsBurst = arrival.minus(lastArrival).compareTo(BURST_WINDOW) > 0;
+    boolean startsBurst = arrival.toNanos() - lastArrival.toNanos() > BURST_WINDOW_NANOS;
     if (startsBurst) {
       arrivalBeforeSleep = lastArrival;
       sleepStart = arrival;
@@ -88,7 +88,7 @@ final class RequestAgeEstimator {
 
   /** Returns the earliest time at which a client may have sent the request that just arrived. */
   Duration earliestSendTime(Duration arrival) {
-    boolean inBurst = arrival.toNanos() - sleepEnd.toNanos() <= BURST_WINDOW.toNanos();
+    boolean inBurst = arrival.toNanos() - sleepEnd.toNanos() <= BURST_WINDOW_NANOS;
     return inBurst && sleepStart.compareTo(arrival) < 0 ? sleepStart : arrival;
   }
 }

@@ -91,7 +91,8 @@ final class JsonLexer {
     peekAfterWhitespace();
     tokenStart = position;
     scanString();
-    String name = string();
+    String name =
+        hasEscape ? string() : FieldNames.decode(text, tokenStart + 1, position - tokenStart - 2);
     peekAfterWhitespace();
     expect(':');
     return name;
@@ -271,6 +272,12 @@ final class JsonLexer {
   }
 
   private int peekAfterWhitespace() {
+    int next = peek();
+    return next > ' ' ? next : skipWhitespace();
+  }
+
+  /** Returns the byte after the whitespace. Messages are compact, so they rarely need this loop. */
+  private int skipWhitespace() {
     int next = peek();
     while (next == ' ' || next == '\t' || next == '\r' || next == '\n') {
       position++;

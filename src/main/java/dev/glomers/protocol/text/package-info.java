@@ -1,5 +1,5 @@
 /**
- * The syntax of JSON, without any knowledge of messages or records.
+ * The syntax of JSON, independent of the structure of messages and records.
  *
  * <p>{@link dev.glomers.protocol.text.JsonReader} is a strictly typed cursor over the tokens of
  * {@code JsonLexer}, and {@link dev.glomers.protocol.text.JsonBuffer} appends tokens to a byte
