@@ -194,10 +194,11 @@ public final class Consensus {
           if (failure == null) {
             Deferred.runReportingExceptions(scheduler, raft::start);
           } else {
-            // A timer rejects the commands, so a callback that retries at once cannot loop forever.
-            scheduler.every(
-                timing.maxHeartbeatInterval(),
-                () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage()));
+            Runnable reject =
+                () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage());
+            reject.run();
+            // A timer rejects later commands, so a callback that retries cannot loop forever.
+            scheduler.every(timing.maxHeartbeatInterval(), reject);
           }
         });
     // The start is deferred, because a node must reply to init before it sends anything.

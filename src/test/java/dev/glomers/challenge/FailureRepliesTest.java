@@ -166,17 +166,23 @@ class FailureRepliesTest {
 
   @Test
   void failedRecoveryFailsTheRequestsThatWaitForIt() {
-    List<Function<Collaborators, Challenge>> factories =
-        List.of(node -> new Counter(gossip(node)), node -> new LinKv(consensus(node)));
-    for (Function<Collaborators, Challenge> factory : factories) {
-      TestCluster<Challenge> cluster =
-          start(
-              node -> {
-                node.storage().get().open("n0", record -> {});
-                return factory.apply(node);
-              });
-      assertError(call(cluster, "{'type':'read','key':1}"), 13, "may be called only once");
-    }
+    assertErrorAfterFailedRecovery(node -> new Counter(gossip(node)), 13);
+  }
+
+  @Test
+  void failedRecoveryOfRaftGivesADefiniteErrorWithTheCause() {
+    assertErrorAfterFailedRecovery(node -> new LinKv(consensus(node)), 11);
+  }
+
+  private void assertErrorAfterFailedRecovery(
+      Function<Collaborators, Challenge> factory, int code) {
+    TestCluster<Challenge> cluster =
+        start(
+            node -> {
+              node.storage().get().open("n0", record -> {});
+              return factory.apply(node);
+            });
+    assertError(call(cluster, "{'type':'read','key':1}"), code, "may be called only once");
   }
 
   @Test
