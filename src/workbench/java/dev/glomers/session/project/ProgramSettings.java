@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +148,18 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
 
   /** Returns the values without their keys, as a text that differs between programs. */
   public String describeValues() {
+    return describeValuesExcept(Set.of());
+  }
+
+  /** Identifies the program. Other arguments or another build only make a new version of it. */
+  public String identity() {
+    return describeValuesExcept(Set.of("args", "build"));
+  }
+
+  private String describeValuesExcept(Set<String> names) {
     Map<String, String> values = new TreeMap<>();
     settings.forEach((name, setting) -> values.put(name, setting.value()));
+    values.keySet().removeAll(names);
     return values.toString();
   }
 

@@ -238,4 +238,15 @@ class GuessedProgramsTest {
 
     assertThat(outputOf("5", Duration.ofSeconds(45))).contains("glomers check 5a --search 45s");
   }
+
+  @Test
+  void programKeepsItsEarlierPassesWhenItsArgumentsChange() throws IOException {
+    Files.writeString(file, "3.go=broadcast\n");
+    machine.writeGoNode("broadcast", "solves:3a");
+    assertThat(outputOf("")).contains("FAILED 3b");
+
+    Files.writeString(file, "3.go=broadcast\n3.args=--interval 500\n");
+
+    assertThat(outputOf("")).contains("(passed)*", "FAILED 3b");
+  }
 }

@@ -27,7 +27,7 @@ abstract class RememberingAssignment implements Assignment {
   @Override
   public Optional<ResultOfBuild> findLastPass(Part part) {
     return programOf(part)
-        .filter(program -> !passes.isOfAnotherProgram(part, program.describeValues()))
+        .filter(program -> !passes.isOfAnotherProgram(part, program.identity()))
         .flatMap(program -> passes.findLastPass(part, sourcesHash(program)));
   }
 
@@ -68,7 +68,7 @@ abstract class RememberingAssignment implements Assignment {
     ProgramSettings program = programOf(part).orElseThrow();
     // After a save during the check, it is unknown which version of the source was tested.
     passes.record(
-        part, program.describeValues(), hasChanged(program) ? "" : sourcesHash(program), tested);
+        part, program.identity(), hasChanged(program) ? "" : sourcesHash(program), tested);
   }
 
   private Optional<String> sourcesHashOf(Part part) {
