@@ -113,7 +113,8 @@ class ThreadsTest {
 
   @Test
   void oldNodeJsIsRefused() {
-    assertThatThrownBy(() -> new EnginePool(new NodeJs("node", 22), module, List.of()))
+    NodeJs old = new NodeJs("node", 22, List.of());
+    assertThatThrownBy(() -> new EnginePool(old, module, List.of()))
         .isInstanceOf(UserError.class)
         .hasMessageContaining("Node.js 24");
   }

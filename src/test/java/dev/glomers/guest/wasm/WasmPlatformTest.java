@@ -142,7 +142,7 @@ class WasmPlatformTest {
     String script = "#!/bin/sh\nexec node --require \"${0%/*}/old.cjs\" \"$@\"\n";
     Path wrapper = Files.writeString(directory.resolve("old-node"), script);
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-    NodeJs old = new NodeJs(wrapper.toString(), 22);
+    NodeJs old = new NodeJs(wrapper.toString(), 22, List.of());
     try (EnginePool engines = new EnginePool(old, GoNodes.module(), List.of("broadcast"))) {
       assertThat(trace(MANY_FAULTS, engines, 1)).isEqualTo(expected);
     }

@@ -35,7 +35,7 @@ class EngineTest {
     String script = "#!/bin/sh\necho $$ > \"${0%/*}/pid\"\nnode \"$@\"\nexit\n";
     Path wrapper = Files.writeString(directory.resolve("node"), script);
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-    NodeJs nodeJs = new NodeJs(wrapper.toString(), NodeJs.find().majorVersion());
+    NodeJs nodeJs = NodeJs.of(wrapper.toString());
     engine =
         new Engine(nodeJs, RustModule.ADAPTER_SCRIPTS, List.of())
             .load(TinyModules.spinningProgram());

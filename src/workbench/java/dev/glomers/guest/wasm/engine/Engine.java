@@ -1,5 +1,6 @@
 package dev.glomers.guest.wasm.engine;
 
+import dev.glomers.guest.Quotes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -143,7 +144,8 @@ public final class Engine implements AutoCloseable {
         stderr.stream()
             .filter(line -> line.matches("(?i)(# )?(\\w*Error|fatal)\\b.*"))
             .findFirst()
-            .map(line -> " (" + line + ")")
+            .or(() -> stderr.stream().filter(line -> !line.isEmpty()).findFirst())
+            .map(line -> " (" + Quotes.abbreviate(line) + ")")
             .orElse("");
     if (error.contains("CompileError")) {
       throw new IOException("the module is damaged, or needs a later version of Node.js" + error);

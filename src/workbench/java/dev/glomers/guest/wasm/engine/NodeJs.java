@@ -1,5 +1,6 @@
 package dev.glomers.guest.wasm.engine;
 
+import dev.glomers.guest.Quotes;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +14,9 @@ import java.util.regex.Pattern;
  * An installation of Node.js, whose V8 executes the modules.
  *
  * @param program the executable, or its name on the PATH
+ * @param tuning options that only make V8 faster, and that this installation has accepted
  */
-public record NodeJs(String program, int majorVersion) {
+public record NodeJs(String program, int majorVersion, List<String> tuning) {
   /**
    * If this system property is true, V8 does not optimize a module. The tests set it, because their
    * engines end long before the optimized code has repaid its compilation.
@@ -35,27 +37,41 @@ public record NodeJs(String program, int majorVersion) {
   private static final List<String> TUNING_OPTIONS =
       List.of("--no-wasm-inlining", "--no-wasm-loop-unrolling", "--no-wasm-loop-peeling");
 
-  // Node.js does not start with an option that it lacks, so only the known versions are tuned.
-  private static final int FIRST_TUNED_VERSION = 20;
-  private static final int LAST_TUNED_VERSION = 26;
-
-  private static final Pattern VERSION = Pattern.compile("v(\\d{1,4})\\.");
+  private static final Pattern VERSION = Pattern.compile("(?m)^v(\\d{1,4})\\.");
 
   /**
    * Finds Node.js on the PATH.
    *
-   * @throws UserError if it is missing or too old
+   * @throws UserError if it is missing, is too old, or does not start
    */
   public static NodeJs find() {
-    Matcher version = VERSION.matcher(askForVersion());
-    int majorVersion = version.lookingAt() ? Integer.parseInt(version.group(1)) : 0;
+    return of(PROGRAM);
+  }
+
+  /** Examines one executable. Node.js refuses an option that it lacks, and then runs untuned. */
+  public static NodeJs of(String program) {
+    List<String> tuning = new ArrayList<>(TUNING_OPTIONS);
+    if (Boolean.getBoolean(SKIP_OPTIMIZATION)) {
+      tuning.add("--liftoff-only");
+    }
+    String answer = askForVersion(program, tuning);
+    if (!VERSION.matcher(answer).find()) {
+      tuning.clear();
+      answer = askForVersion(program, tuning);
+    }
+    Matcher version = VERSION.matcher(answer);
+    boolean hasVersion = version.find();
+    if (!hasVersion && !answer.isEmpty()) {
+      throw new UserError("Node.js does not start: " + Quotes.abbreviate(answer));
+    }
+    int majorVersion = hasVersion ? Integer.parseInt(version.group(1)) : 0;
     if (majorVersion < OLDEST_VERSION) {
       throw new UserError(
           "simulating a WebAssembly module needs Node.js %d or later on the PATH: install it from"
                   .formatted(OLDEST_VERSION)
               + " https://nodejs.org, or with brew install node");
     }
-    return new NodeJs(PROGRAM, majorVersion);
+    return new NodeJs(program, majorVersion, List.copyOf(tuning));
   }
 
   /** Throws a {@link UserError} unless this version can give each thread of a guest a stack. */
@@ -67,11 +83,14 @@ public record NodeJs(String program, int majorVersion) {
             .formatted(VERSION_WITH_OPTIONAL_JSPI, majorVersion));
   }
 
-  /** Returns the output of {@code node --version}, or an empty string if it cannot run. */
-  private static String askForVersion() {
+  /** Returns all output of {@code node --version}, or an empty string if there is no program. */
+  private static String askForVersion(String program, List<String> options) {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(options);
+    command.add("--version");
     try {
-      Process process = withoutUserOptions(List.of(PROGRAM, "--version")).start();
-      return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      Process process = withoutUserOptions(command).redirectErrorStream(true).start();
+      return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     } catch (IOException notInstalled) {
       return "";
     }
@@ -83,12 +102,7 @@ public record NodeJs(String program, int majorVersion) {
     if (majorVersion == VERSION_WITH_OPTIONAL_JSPI) {
       command.add("--experimental-wasm-jspi");
     }
-    if (majorVersion >= FIRST_TUNED_VERSION && majorVersion <= LAST_TUNED_VERSION) {
-      command.addAll(TUNING_OPTIONS);
-    }
-    if (Boolean.getBoolean(SKIP_OPTIMIZATION)) {
-      command.add("--liftoff-only");
-    }
+    command.addAll(tuning);
     command.add(script.toString());
     command.addAll(arguments);
     return withoutUserOptions(command);
