@@ -82,6 +82,9 @@ public final class ProcessSession {
   /** The failed run of each sweep that did not pass. */
   private final Map<Sweep, ShrinkableFailure> failures = new LinkedHashMap<>();
 
+  /** Whether a run was invalid because no node started, which says nothing about its logic. */
+  private boolean hasNeverStarted;
+
   private ProcessSession(TestSpec spec, Settings settings) throws IOException {
     this.spec = spec;
     this.settings = settings;
@@ -120,8 +123,7 @@ public final class ProcessSession {
     }
     suggestGoOption();
     archive.printLocation();
-    boolean hadError =
-        writer.hasFailed() || failures.values().stream().anyMatch(ShrinkableFailure::neverStarted);
+    boolean hadError = writer.hasFailed() || hasNeverStarted;
     return hadError ? ExitStatus.ERROR : report.exitStatus(/* isComplete= */ true);
   }
 
@@ -162,12 +164,17 @@ public final class ProcessSession {
       }
       sweep.add(run.withoutHistory());
       sweep.recordPeerTraffic(transcript);
+      hasNeverStarted |= !run.valid() && run.operations() == 0 && !hasAnsweredInit(transcript);
       Explainer.explain(run, transcript, sweep.limits())
           .map(explanation -> ShrinkableFailure.of(testCase, processes, run, explanation))
           .ifPresent(failure -> failures.put(sweep, failure));
       report.addRun(() -> SweepLine.of(sweep, run));
     }
     return sweep;
+  }
+
+  private static boolean hasAnsweredInit(Transcript transcript) {
+    return transcript.messages().stream().anyMatch(message -> message.type().equals("init_ok"));
   }
 
   private Run runSeed(

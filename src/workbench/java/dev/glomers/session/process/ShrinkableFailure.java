@@ -39,11 +39,6 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
     return new ShrinkableFailure(testCase, program, run, explanation);
   }
 
-  /** Returns whether the run was invalid without a single operation, because no node started. */
-  boolean neverStarted() {
-    return run.operations() == 0 && !run.valid();
-  }
-
   /**
    * Returns whether a smaller test could make the explanation clearer. A crash or a violation of
    * the protocol is clear at once, and the limits apply only to the whole test.
