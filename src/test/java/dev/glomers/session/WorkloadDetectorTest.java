@@ -24,7 +24,7 @@ class WorkloadDetectorTest {
 
   private static List<String> partsImplementedBy(Bug bug) throws Exception {
     TestRunner nodes = (test, seed, trace) -> bug.simulation(test).run(seed, trace);
-    return WorkloadDetector.implementedParts(nodes, Parts.find().matching("all")).stream()
+    return WorkloadDetector.reactionsOf(nodes, Parts.find().matching("all")).answered().stream()
         .map(Part::name)
         .toList();
   }

@@ -6,20 +6,23 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Notice;
+import dev.glomers.workload.AnomalyKind;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,13 +60,37 @@ public final class WorkloadDetector {
           entry("txn-rw-register", patterns("\"r\",\\d+,\\d")),
           entry("txn-list-append", patterns("\"r\",\\d+,\\[")));
 
+  /** The anomalies that end a node, or after which Maelstrom no longer listens to the node. */
+  private static final List<AnomalyKind> CRASHES =
+      List.of(
+          CommonAnomalies.NO_INIT,
+          CommonAnomalies.ENDED,
+          CommonAnomalies.CLOSED_STDOUT,
+          CommonAnomalies.NOT_A_MESSAGE,
+          CommonAnomalies.BUSY_LOOP);
+
+  /** Matches the error with which Maelstrom's libraries report the exception of a handler. */
+  private static final Pattern CRASH_REPLY =
+      Pattern.compile("\"code\":" + ErrorCode.CRASH.code() + "\\b");
+
   /**
    * The outcome of probing the program with one workload.
    *
    * @param implemented whether the replies matched all patterns of the workload
+   * @param crashed whether a node crashed, which leaves open whether it implements the workload
    * @param nodesStarted whether all nodes acknowledged {@code init} in time
    */
-  private record Probe(OfficialTest test, boolean implemented, boolean nodesStarted) {}
+  private record Probe(
+      OfficialTest test, boolean implemented, boolean crashed, boolean nodesStarted) {}
+
+  /**
+   * How a program has reacted to the requests of some parts. It has ignored or refused the requests
+   * of a part that is in neither list.
+   *
+   * @param answered the parts whose requests the program answered, rightly or wrongly
+   * @param crashed the other parts on which the program crashed, or for which it did not start
+   */
+  public record Reactions(List<Part> answered, List<Part> crashed) {}
 
   private WorkloadDetector() {}
 
@@ -71,20 +98,22 @@ public final class WorkloadDetector {
     return Stream.of(regexes).map(Pattern::compile).toList();
   }
 
-  /** Returns the parts whose workload the program implements, in their original order. */
-  public static List<Part> implementedParts(TestRunner program, List<Part> parts)
-      throws IOException {
-    List<Probe> probes = probeConcurrently(program, parts);
-
-    Set<String> implemented = new HashSet<>();
-    for (Probe probe : probes) {
-      if (probe.implemented) {
-        implemented.add(probe.test.workload());
+  /** Probes a program with the workloads of some parts, and keeps the order of the parts. */
+  public static Reactions reactionsOf(TestRunner program, List<Part> parts) throws IOException {
+    Map<String, Probe> probesByWorkload = new HashMap<>();
+    for (Probe probe : probeConcurrently(program, parts)) {
+      probesByWorkload.put(probe.test.workload(), probe);
+    }
+    Reactions reactions = new Reactions(new ArrayList<>(), new ArrayList<>());
+    for (Part part : parts) {
+      Probe probe = probesByWorkload.get(part.tests().get(0).workload());
+      if (probe != null && probe.implemented) {
+        reactions.answered.add(part);
+      } else if (probe == null || probe.crashed) {
+        reactions.crashed.add(part);
       }
     }
-    return parts.stream()
-        .filter(part -> implemented.contains(part.tests().get(0).workload()))
-        .toList();
+    return reactions;
   }
 
   /**
@@ -97,7 +126,7 @@ public final class WorkloadDetector {
     List<Part> implemented;
     try (Progress progress = Progress.start(name)) {
       progress.show("detecting its workloads");
-      implemented = implementedParts(program, parts);
+      implemented = reactionsOf(program, parts).answered();
     }
     if (implemented.isEmpty()) {
       Notice.print(
@@ -148,6 +177,7 @@ public final class WorkloadDetector {
       throws IOException {
     List<Pattern> unmatched =
         new ArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
+    AtomicBoolean hasReportedCrash = new AtomicBoolean();
     Trace replyMatcher =
         new Trace() {
           @Override
@@ -155,11 +185,15 @@ public final class WorkloadDetector {
             if (Packet.isClient(packet.dest())) {
               String reply = packet.body().replace(" ", "");
               unmatched.removeIf(pattern -> pattern.matcher(reply).find());
+              hasReportedCrash.compareAndSet(false, CRASH_REPLY.matcher(reply).find());
             }
           }
         };
     Run run = program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
     boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
-    return new Probe(test, unmatched.isEmpty(), nodesStarted);
+    boolean crashed =
+        hasReportedCrash.get()
+            || CRASHES.stream().anyMatch(kind -> run.anomalies().stream().anyMatch(kind::matches));
+    return new Probe(test, unmatched.isEmpty(), crashed, nodesStarted);
   }
 }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.part.Parts;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ class ProjectTest {
   }
 
   private Project open() throws IOException {
-    return new Project(root, Optional.empty(), false, (program, open) -> Set.of(), notice -> {});
+    return new Project(root, "1", (program, open) -> Set.of(), notice -> {});
   }
 
   private String describe(UserProgram program) {
@@ -44,10 +44,16 @@ class ProjectTest {
     return (program.option() + " " + path + " " + Objects.toString(program.binary(), "")).strip();
   }
 
-  private String hashOf(String part) throws IOException {
-    ProjectFile file = ProjectFile.read(root);
-    return new SourceHashes(ProjectSources.scan(root, file.programs()), file.programs())
-        .hashOf(file.settingsOf(part).orElseThrow());
+  private List<String> nodes() throws IOException {
+    return ProgramSearch.run(root).nodes().stream().map(this::describe).toList();
+  }
+
+  private void writeNode(String path) throws IOException {
+    write(path, "#!/usr/bin/env python3\n# in_reply_to").toFile().setExecutable(true);
+  }
+
+  private List<Path> sources() throws IOException {
+    return ProjectFiles.sources(root, ProjectFile.read(root).programs()).files();
   }
 
   @ParameterizedTest
@@ -165,7 +171,7 @@ class ProjectTest {
     write("tools/src/main/java/PurgeLogs.java", main);
     write("echo/src/test/java/EchoNodeTest.java", main + "echo_ok\"");
 
-    ProgramSearch search = ProgramSearch.run(root, ProjectSources.scan(root, List.of()));
+    ProgramSearch search = ProgramSearch.run(root);
 
     assertThat(search.nodes())
         .extracting(UserProgram::shortName)
@@ -219,7 +225,7 @@ class ProjectTest {
     write("src/test/go/main.go", GO_MAIN + "// in_reply_to");
     Starter.GO.writeTo(root.resolve("src/main/resources/starter"));
 
-    ProgramSearch search = ProgramSearch.run(root, ProjectSources.scan(root, List.of()));
+    ProgramSearch search = ProgramSearch.run(root);
 
     assertThat(search.nodes()).extracting(UserProgram::shortName).containsExactly("Node.java");
     assertThat(search.tools()).extracting(this::describe).containsExactly("--go echo.go");
@@ -241,45 +247,62 @@ class ProjectTest {
     write("deploy.py", "#!/usr/bin/env python3\n").toFile().setExecutable(true);
     write("test.sh", "#!/bin/bash\ngrep 'echo_ok'").toFile().setExecutable(true);
 
-    assertThat(ProgramSearch.run(root, ProjectSources.scan(root, List.of())).nodes())
+    assertThat(ProgramSearch.run(root).nodes())
         .extracting(this::describe)
         .containsExactly(
             "--go cmd/echo", "--go loose/one.go", "--go loose/two.go", "--bin node.py");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "1-echo, echo/main.go, true",
-    "1-echo, shared/node.go, true",
-    "1-echo, ids/internal/node.go, true",
-    "1-echo, ids/main.go, false",
-    "1-echo, README.md, false",
-    "1-echo, target/node, false",
-    "3a-broadcast, gossip.py, true",
-    "3a-broadcast, counter.py, false",
-    "4-g-counter, gossip.py, true"
-  })
-  void hashCoversTheFilesThatAProgramMayUse(String part, String saved, boolean changes)
-      throws IOException {
-    write(ProjectFile.NAME, "1.go=echo\n2.go=ids\n3.bin=gossip.py\n4.bin=counter.py");
-    write("gossip.py", "");
-    write("counter.py", "import gossip");
-    String before = hashOf(part);
+  @ValueSource(strings = {"doc/protocol.md", "lib/maelstrom.jar", "maelstrom"})
+  void demosOfAMaelstromInTheRootAreNoNodes(String fileOfMaelstrom) throws IOException {
+    write(fileOfMaelstrom, "");
+    writeNode("demo/python/echo.py");
+    writeNode("mine/main.py");
 
-    write(saved, "import gossip # edited");
+    assertThat(nodes()).containsExactly("--bin mine/main.py");
+  }
 
-    assertThat(!hashOf(part).equals(before)).isEqualTo(changes);
+  @Test
+  void nestedRepositoryCountsOnlyInADirectoryWithoutAProjectOfItsOwn() throws IOException {
+    write("friend/.git/HEAD", "");
+    writeNode("friend/echo.py");
+    assertThat(nodes()).containsExactly("--bin friend/echo.py");
+
+    writeNode("main.py");
+    assertThat(nodes()).containsExactly("--bin main.py");
+  }
+
+  @Test
+  void searchForTheFileEndsAtTheRootOfARepository() throws IOException {
+    write(ProjectFile.NAME, "bin=first/echo.py");
+    Path second = write("second/.git", "gitdir: elsewhere").getParent();
+
+    assertThat(ProjectFile.findRoot(second)).isEqualTo(second);
+  }
+
+  @Test
+  void valueThatIsNoPathIsRefusedByItsKey() {
+    assertThatThrownBy(() -> projectWith("1.bin=a\\u0000b"))
+        .isInstanceOf(UserError.class)
+        .hasMessageContaining("1.bin");
   }
 
   @Test
   void namedProgramIsSourceInAnyDirectory() throws IOException {
     write(ProjectFile.NAME, "1.go=build/echo");
-    write("build/echo/main.go", "one");
-    String before = hashOf("1-echo");
+    Path source = write("build/echo/main.go", "one");
 
-    write("build/echo/main.go", "two");
+    assertThat(sources()).contains(source);
+  }
 
-    assertThat(hashOf("1-echo")).isNotEqualTo(before);
+  @Test
+  void packageIsSourceBesideStoredRuns() throws IOException {
+    Path source = write("store/__init__.py", "");
+    Path run = write("store/echo/today/node-logs/n0.txt", "").getParent().getParent();
+    Files.createSymbolicLink(root.resolve("store/latest"), run);
+
+    assertThat(sources()).containsExactly(source);
   }
 
   @Test
@@ -304,12 +327,9 @@ class ProjectTest {
   @Test
   void scriptIsSourceDespiteABuildCommand() throws IOException {
     write(ProjectFile.NAME, "build=npm install\nbin=sh\nargs=index.js");
-    write("index.js", "one");
-    String before = hashOf("1-echo");
+    Path script = write("index.js", "one");
 
-    write("index.js", "two");
-
-    assertThat(hashOf("1-echo")).isNotEqualTo(before);
+    assertThat(sources()).contains(script);
   }
 
   @Test
@@ -318,15 +338,5 @@ class ProjectTest {
 
     assertThat(file.settingsOf("3c").orElseThrow().source()).isPresent();
     assertThat(file.settingsOf("3d").orElseThrow().source()).isEmpty();
-  }
-
-  @Test
-  void productOfABuildIsNoChange() throws IOException {
-    write(ProjectFile.NAME, "build=cc -o node node.c\nbin=./node");
-    String before = hashOf("1-echo");
-
-    write("node", "\177ELF\0");
-
-    assertThat(hashOf("1-echo")).isEqualTo(before);
   }
 }

@@ -21,7 +21,7 @@ public record BeanProject(Path root) {
    * precedence, because it names the programs to run.
    */
   public static Optional<BeanProject> find(Path directory) {
-    for (Path root = directory; root != null; root = root.getParent()) {
+    for (Path root : ProjectFile.possibleRoots(directory)) {
       if (ProjectFile.existsIn(root)) {
         return Optional.empty();
       } else if (Pom.isOfBeanProject(root.resolve(Pom.NAME))) {

@@ -8,7 +8,9 @@ import dev.glomers.session.beans.QuickBuild;
 import dev.glomers.session.check.ladder.FindingFiles;
 import dev.glomers.session.check.ladder.LadderClimb;
 import dev.glomers.session.check.report.CheckReport;
+import dev.glomers.session.check.report.IdleWatcher;
 import dev.glomers.session.check.report.LiveReport;
+import dev.glomers.session.check.report.ProjectChanges;
 import dev.glomers.session.check.report.SaveWatcher;
 import dev.glomers.session.check.report.WatchLoop;
 import dev.glomers.session.check.selection.BeanCheck;
@@ -36,13 +38,13 @@ public final class CheckSession {
   private final Duration searchTime;
 
   /** Takes the first look at the files whose saves start a new check. */
-  private final QuickBuild.Work<SaveWatcher.Changes> watcher;
+  private final QuickBuild.Work<ProjectChanges> watcher;
 
   private CheckSession(
       WatchLoop.Checker checker,
       FindingFiles files,
       Duration searchTime,
-      QuickBuild.Work<SaveWatcher.Changes> watcher) {
+      QuickBuild.Work<ProjectChanges> watcher) {
     this.checker = checker;
     this.files = files;
     this.searchTime = searchTime;
@@ -53,7 +55,7 @@ public final class CheckSession {
   public static CheckSession ofPrograms(
       TestSpec spec, boolean namesParts, Duration searchTime, StartMode mode) {
     Path directory = Path.of("").toAbsolutePath();
-    CheckRequest request = CheckRequest.of(spec, namesParts, /* rerun= */ false, directory);
+    CheckRequest request = CheckRequest.of(spec, namesParts, /* rerun= */ false);
     CacheDirectory cache = CacheDirectory.ofProject(ProjectFile.findRoot(directory));
     FindingFiles files =
         new FindingFiles(request.usesProject() ? Optional.of(cache) : Optional.empty());
@@ -67,9 +69,7 @@ public final class CheckSession {
                 new LiveReport(Console.stdout())),
         files,
         searchTime,
-        () ->
-            new SaveWatcher(() -> ProjectFile.findRoot(directory), request.namedProgram())
-                ::findChange);
+        () -> new SaveWatcher(() -> ProjectFile.findRoot(directory), request.namedProgram()));
   }
 
   /**
@@ -113,9 +113,12 @@ public final class CheckSession {
 
   /** Checks after each save until the user quits, and returns the status of the last check. */
   public ExitStatus watch(boolean rerunAtFirst) throws IOException {
-    WatchLoop loop = new WatchLoop(checker, out, files);
     // The watcher takes its first look before the check does, so that it misses no save.
-    SaveWatcher.start(watcher.run(), loop::onSave);
+    ProjectChanges saves = watcher.run();
+    IdleWatcher builds = new IdleWatcher(saves);
+    WatchLoop loop = new WatchLoop(builds.pausedDuring(checker), out, files);
+    SaveWatcher.start(saves, loop::onSave);
+    SaveWatcher.start(builds, loop::onSave);
     Keyboard.listen(loop::onKey);
     return StuckNodeGuard.run(() -> loop.run(rerunAtFirst));
   }

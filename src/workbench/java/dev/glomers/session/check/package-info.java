@@ -4,7 +4,7 @@
  * <ol>
  *   <li>A problem with the machine, the toolchain or the simulator is no failure of a node.
  *   <li>Only passes are remembered, and a remembered pass is always marked as such.
- *   <li>A check of named parts gives the answer of a check without any remembered results.
+ *   <li>A remembered pass or a guessed program never changes the answer of a check.
  *   <li>An interrupt cancels whatever is running.
  * </ol>
  *

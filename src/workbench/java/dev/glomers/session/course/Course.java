@@ -56,6 +56,11 @@ public final class Course {
     return lessonOf(part).map(Lesson::number).orElse(part.name());
   }
 
+  /** Returns the number of a part's challenge. A part beyond the course is its own challenge. */
+  public static String challengeOf(Part part) {
+    return lessonOf(part).map(Lesson::challenge).orElse(part.name());
+  }
+
   /** Returns the lesson of a part, or empty for a part beyond the course, such as lin-kv. */
   public static Optional<Lesson> lessonOf(Part part) {
     return LESSONS.stream()

@@ -6,8 +6,10 @@ import java.nio.file.Path;
 
 /** The directory in which a project keeps the results of its checks. The user may delete it. */
 public record CacheDirectory(Path path) {
+  static final String NAME = ".glomers-cache";
+
   public static CacheDirectory ofProject(Path root) {
-    return new CacheDirectory(root.resolve(".glomers-cache"));
+    return new CacheDirectory(root.resolve(NAME));
   }
 
   public Path resolve(String name) {

@@ -4,17 +4,18 @@ import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Guesses the programs of the parts that the user's keys leave open. It has two sources of
  * knowledge: a node's path, which needs no build, and a <em>probe</em>, which is a short run that
- * shows which requests the node answers. It knows nothing of earlier checks.
+ * shows which requests the node answers. A path counts until a probe refutes it. Nothing is known
+ * of earlier checks.
  */
 public final class Discovery {
   /** Runs a program to see which challenges it answers. */
@@ -25,29 +26,43 @@ public final class Discovery {
 
   private final ProjectFile usersKeys;
   private final List<UserProgram> nodes;
+  private final Prober prober;
   private final ProgramNames names;
   private final Map<UserProgram, Set<String>> answeredChallenges = new HashMap<>();
 
-  Discovery(ProjectFile usersKeys, List<UserProgram> nodes) {
+  Discovery(ProjectFile usersKeys, List<UserProgram> nodes, Prober prober) {
     this.usersKeys = usersKeys;
     this.nodes = nodes;
+    this.prober = prober;
     names = new ProgramNames(usersKeys.root());
   }
 
   /** Probes the nodes whose paths name no challenge, if a challenge's first part is still open. */
-  void probe(Prober prober) throws IOException {
-    Map<String, UserProgram> byPaths = guesses();
-    List<String> open = new ArrayList<>();
-    for (String challenge : Course.challenges()) {
-      String firstPart = Course.lessonsOf(challenge).get(0).number();
-      if (!usersKeys.assigns(firstPart) && !byPaths.containsKey(firstPart)) {
-        open.add(challenge);
-      }
+  void probeUnnamed() throws IOException {
+    Set<String> assigned = guesses().keySet();
+    if (!Course.challenges().stream().map(Discovery::firstPartOf).allMatch(assigned::contains)) {
+      probe(node -> !names.namesAnyChallenge(node));
     }
+  }
+
+  void probeAll() throws IOException {
+    probe(node -> true);
+  }
+
+  /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
+  void verify(UserProgram node, String challenge) throws IOException {
+    if (!answeredChallenges.containsKey(node) && prober.probe(node, List.of(challenge)).isEmpty()) {
+      probe(node::equals);
+    }
+    if (!answers(node, challenge) && !answersNothing(node)) {
+      probeAll();
+    }
+  }
+
+  private void probe(Predicate<UserProgram> isSelected) throws IOException {
     for (UserProgram node : nodes) {
-      // A learner's only program often keeps the name of the first challenge.
-      if (!open.isEmpty() && (nodes.size() == 1 || !names.namesAnyChallenge(node))) {
-        answeredChallenges.put(node, prober.probe(node, open));
+      if (isSelected.test(node) && !answeredChallenges.containsKey(node)) {
+        answeredChallenges.put(node, prober.probe(node, Course.challenges()));
       }
     }
   }
@@ -60,10 +75,10 @@ public final class Discovery {
       // Later parts borrow the program that the user has chosen, unless a path names such a part.
       boolean hasChosen = lessons.stream().map(Lesson::number).anyMatch(usersKeys::assigns);
       names
-          .assign(lessons, nodes.stream().filter(node -> isFor(node, challenge)).toList())
+          .assign(lessons, candidatesFor(challenge))
           .forEach(
               (part, node) -> {
-                boolean mayBorrow = hasChosen && !part.equals(lessons.get(0).number());
+                boolean mayBorrow = hasChosen && !part.equals(firstPartOf(challenge));
                 if (!usersKeys.assigns(part) && (!mayBorrow || names.namesPart(node, lessons))) {
                   guesses.put(part, node);
                 }
@@ -72,24 +87,70 @@ public final class Discovery {
     return guesses;
   }
 
+  /** Prefers the nodes that are named for a challenge, and then those without any such name. */
+  private List<UserProgram> candidatesFor(String challenge) {
+    List<UserProgram> named = select(node -> isNamedFor(node, challenge));
+    if (names.assign(Course.lessonsOf(challenge), named).containsKey(firstPartOf(challenge))) {
+      return named;
+    }
+    List<UserProgram> candidates =
+        select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node)));
+    return candidates.isEmpty() ? select(node -> answers(node, challenge)) : candidates;
+  }
+
+  /**
+   * Returns whether a node's path names a challenge, and the node's probe has not refuted that. A
+   * node that does not answer its challenge is usually unfinished, and may still answer the
+   * challenge from which it was copied. It is misnamed only if it answers a vacant challenge.
+   */
+  private boolean isNamedFor(UserProgram node, String challenge) {
+    return names.namesChallenge(node, challenge)
+        && (answers(node, challenge) || answersOf(node).stream().noneMatch(this::isVacant));
+  }
+
+  private boolean isVacant(String challenge) {
+    return !usersKeys.assigns(firstPartOf(challenge))
+        && select(node -> names.namesChallenge(node, challenge)).stream()
+            .noneMatch(node -> answers(node, challenge) || answersNothing(node));
+  }
+
+  private boolean isNamed(UserProgram node) {
+    return Course.challenges().stream().anyMatch(challenge -> isNamedFor(node, challenge));
+  }
+
+  private Set<String> answersOf(UserProgram node) {
+    return answeredChallenges.getOrDefault(node, Set.of());
+  }
+
+  private boolean answers(UserProgram node, String challenge) {
+    return answersOf(node).contains(challenge);
+  }
+
+  /** Returns whether no answer of a node is known, which also holds before its probe. */
+  private boolean answersNothing(UserProgram node) {
+    return answersOf(node).isEmpty();
+  }
+
+  private List<UserProgram> select(Predicate<UserProgram> condition) {
+    return nodes.stream().filter(condition).toList();
+  }
+
+  private static String firstPartOf(String challenge) {
+    return Course.lessonsOf(challenge).get(0).number();
+  }
+
   /** Returns whether neither the path nor the probe of a program points to another challenge. */
   boolean mayBeFor(UserProgram program, String challenge) {
-    return isFor(program, challenge)
-        || Course.challenges().stream().noneMatch(other -> isFor(program, other));
+    return isNamedFor(program, challenge)
+        || answers(program, challenge)
+        || (!isNamed(program) && answersNothing(program));
   }
 
-  private boolean isFor(UserProgram program, String challenge) {
-    return names.namesChallenge(program, challenge)
-        || answeredChallenges.getOrDefault(program, Set.of()).contains(challenge);
-  }
-
-  /** Returns the number of a part that an unused program may solve, and prefers an open part. */
-  String suggestPart(UserProgram program, ProjectFile file) {
-    List<String> parts =
-        Course.challenges().stream()
-            .filter(challenge -> mayBeFor(program, challenge))
-            .flatMap(challenge -> names.bestParts(program, Course.lessonsOf(challenge)).stream())
-            .toList();
-    return parts.stream().filter(part -> !file.assigns(part)).findFirst().orElse(parts.get(0));
+  /** Returns the numbers of the parts that a program may solve, of which there is at least one. */
+  List<String> possiblePartsOf(UserProgram program) {
+    return Course.challenges().stream()
+        .filter(challenge -> mayBeFor(program, challenge))
+        .flatMap(challenge -> names.bestParts(program, Course.lessonsOf(challenge)).stream())
+        .toList();
   }
 }

@@ -32,7 +32,7 @@ final class GoPackages {
       if (file.toString().endsWith(".go") && !file.toString().endsWith("_test.go")) {
         filesByDirectory.computeIfAbsent(directory, unused -> new ArrayList<>()).add(file);
       } else if (file.endsWith("go.mod")) {
-        Matcher module = MODULE.matcher(ProjectSources.readStart(file));
+        Matcher module = MODULE.matcher(FileSnapshot.readStart(file));
         if (module.find()) {
           directoriesByModule.put(module.group(1), directory);
         }
@@ -62,7 +62,7 @@ final class GoPackages {
   }
 
   private static boolean hasMainFunction(Path file) {
-    String text = ProjectSources.readStart(file);
+    String text = FileSnapshot.readStart(file);
     return MAIN_PACKAGE.matcher(text).find() && MAIN_FUNCTION.matcher(text).find();
   }
 
@@ -80,7 +80,7 @@ final class GoPackages {
 
   private void visit(Path file, Set<Path> found) {
     if (found.add(file)) {
-      for (MatchResult line : IMPORT.matcher(ProjectSources.readStart(file)).results().toList()) {
+      for (MatchResult line : IMPORT.matcher(FileSnapshot.readStart(file)).results().toList()) {
         filesOfPackage(line.group(1)).forEach(imported -> visit(imported, found));
       }
     }

@@ -30,7 +30,7 @@ final class JvmSources {
   JvmSources(List<Path> files) {
     for (Path file : files) {
       if (SOURCE_FILE.matcher(file.toString()).matches()) {
-        texts.put(file, ProjectSources.readStart(file));
+        texts.put(file, FileSnapshot.readStart(file));
       }
     }
   }

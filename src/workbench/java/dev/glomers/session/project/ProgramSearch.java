@@ -40,6 +40,7 @@ public final class ProgramSearch {
       Pattern.compile(
           "(.*/)?(buildSrc|testdata|src/(test\\w*|\\w+Test\\w*|fixtures|\\w+/resources))/.*");
 
+  private final Path root;
   private final List<Path> files;
   private final ProgramNames names;
   private final List<UserProgram> nodes = new ArrayList<>();
@@ -47,6 +48,7 @@ public final class ProgramSearch {
   private final Set<String> problems = new LinkedHashSet<>();
 
   private ProgramSearch(Path root, List<Path> files) {
+    this.root = root;
     this.files =
         files.stream()
             .filter(file -> !EXCLUDED_FILE.matcher(root.relativize(file).toString()).matches())
@@ -55,13 +57,32 @@ public final class ProgramSearch {
   }
 
   /** Searches the files of a project. This runs none of the project's programs. */
-  public static ProgramSearch run(Path root, ProjectSources sources) throws IOException {
-    ProgramSearch search = new ProgramSearch(root, sources.files());
+  public static ProgramSearch run(Path root) throws IOException {
+    ProgramSearch search = new ProgramSearch(root, ProjectFiles.sources(root, List.of()).files());
     search.findGoPrograms();
     search.findCargoBinaries();
     search.findJvmPrograms();
     search.findScripts();
+    search.setAsideOtherRepositories();
     return search;
+  }
+
+  /**
+   * A nested repository holds somebody else's solutions, unless the project is merely a directory
+   * of repositories, such as {@code cargo new} creates.
+   */
+  private void setAsideOtherRepositories() {
+    List<UserProgram> nested = nodes.stream().filter(this::isInNestedRepository).toList();
+    if (nested.size() < nodes.size()
+        || ProjectFile.possibleRoots(root).stream().anyMatch(ProjectFile::isRepository)) {
+      nodes.removeAll(nested);
+      tools.addAll(nested);
+    }
+  }
+
+  private boolean isInNestedRepository(UserProgram program) {
+    Path path = program.path().toAbsolutePath().normalize();
+    return path.startsWith(root) && !ProjectFile.possibleRoots(path).contains(root);
   }
 
   /** Returns the programs that are evidently nodes. */
@@ -79,18 +100,13 @@ public final class ProgramSearch {
     return List.copyOf(problems);
   }
 
-  /**
-   * Returns a file that shows the protocol, unless a listed program may be built from such a file.
-   */
-  Optional<Path> findNodeInOtherLanguage() {
-    List<Path> found = files.stream().filter(ProgramSearch::showsProtocol).toList();
-    boolean isKnown =
-        found.stream().anyMatch(file -> file.toString().matches(".*[.](go|rs|java|kt)"));
-    return isKnown && !tools.isEmpty() ? Optional.empty() : found.stream().findFirst();
+  /** Returns a file that shows the protocol. */
+  Optional<Path> findSourceOfNode() {
+    return files.stream().filter(ProgramSearch::showsProtocol).findFirst();
   }
 
   private static boolean showsProtocol(Path file) {
-    return PROTOCOL.matcher(ProjectSources.readStart(file)).find();
+    return PROTOCOL.matcher(FileSnapshot.readStart(file)).find();
   }
 
   private void findGoPrograms() {
@@ -112,7 +128,7 @@ public final class ProgramSearch {
   }
 
   private boolean hasFile(String namePattern) {
-    return files.stream().anyMatch(file -> ProjectSources.nameOf(file).matches(namePattern));
+    return files.stream().anyMatch(file -> ProjectFiles.nameOf(file).matches(namePattern));
   }
 
   /** One manifest lists the binaries of its whole workspace, so a workspace is read only once. */
@@ -167,7 +183,7 @@ public final class ProgramSearch {
   private void findScripts() {
     for (Path file : files) {
       if (Files.isExecutable(file)
-          && INTERPRETER.matcher(ProjectSources.readStart(file)).lookingAt()) {
+          && INTERPRETER.matcher(FileSnapshot.readStart(file)).lookingAt()) {
         add(programAt(file, Kind.FILE, null), List.of(file));
       }
     }

@@ -6,11 +6,11 @@ import dev.glomers.support.installation.CommandPath;
 import dev.glomers.support.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +85,7 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     return valueOf("build");
   }
 
-  /** Returns the file that the user edits, if the settings name one that no other program uses. */
+  /** Returns the file that the user edits, if the settings name one. */
   public Optional<Path> source() {
     return Optional.ofNullable(pathOf("source"));
   }
@@ -148,19 +148,19 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
 
   /** Returns the values without their keys, as a text that differs between programs. */
   public String describeValues() {
-    return describeValuesExcept(Set.of());
-  }
-
-  /** Identifies the program. Other arguments or another build only make a new version of it. */
-  public String identity() {
-    return describeValuesExcept(Set.of("args", "build"));
-  }
-
-  private String describeValuesExcept(Set<String> names) {
     Map<String, String> values = new TreeMap<>();
     settings.forEach((name, setting) -> values.put(name, setting.value()));
-    values.keySet().removeAll(names);
     return values.toString();
+  }
+
+  /** Returns the absolute paths of the program, and of the files that its arguments name. */
+  public List<Path> namedPaths() {
+    List<Path> paths = new ArrayList<>();
+    for (UserProgram program : program().stream().toList()) {
+      paths.add(program.path());
+      program.arguments().stream().map(Path::of).filter(Files::isRegularFile).forEach(paths::add);
+    }
+    return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
   }
 
   /** Returns whether other settings build and start the same program in the same way. */

@@ -8,10 +8,11 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -23,7 +24,8 @@ import java.util.function.Consumer;
  *       guessed;
  *   <li>the program of the nearest earlier part of the same challenge, because a learner begins
  *       each part with the previous solution;
- *   <li>after the probes, the program of the nearest later part of the same challenge.
+ *   <li>once the nodes have been probed, the program of the nearest later part of the same
+ *       challenge.
  * </ol>
  */
 public final class Project {
@@ -35,79 +37,100 @@ public final class Project {
       "%s looks like part of a node, but Glomers cannot tell how to build and start it. Create the file %s with the two lines"
           + " \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
 
+  private static final String HOW_TO_SELECT =
+      "If one of the programs above is your node, put its line into glomers.properties. Otherwise, name your"
+          + " node in that file, or with --go, --cargo or --bin.";
+
   private final ProgramSearch search;
   private final Discovery discovery;
-  private final SourceHashes hashes;
-  private final boolean hasProbed;
+  private final ProjectFile found;
   private final ProjectFile usersKeys;
+  private final Consumer<String> notices;
 
   /** The user's keys, followed by the guesses. */
-  private final ProjectFile file;
+  private ProjectFile file;
 
-  private final ProjectFile fileOnDisk;
+  private boolean hasProbed;
 
   /**
-   * Reads a project, guesses the programs of its open parts, and writes the project's file unless
-   * that is the user's.
+   * Reads a project, and guesses the programs of its open parts.
    *
-   * @param named the only program to consider, or empty to search the project
-   * @param mustProbe whether to probe even if the user's keys name some programs
+   * @param askedPart the number of the first part that the user has asked about
    * @throws UserError if the project's file is invalid, or if the directory has no node at all
    */
-  public Project(
-      Path root,
-      Optional<UserProgram> named,
-      boolean mustProbe,
-      Discovery.Prober prober,
-      Consumer<String> notices)
+  public Project(Path root, String askedPart, Discovery.Prober prober, Consumer<String> notices)
       throws IOException {
-    ProjectFile found = ProjectFile.read(root);
+    this.notices = notices;
+    found = ProjectFile.read(root);
     usersKeys = found.withoutGuesses();
-    ProjectSources sources = ProjectSources.scan(root, usersKeys.programs());
-    search = ProgramSearch.run(root, sources);
-    List<UserProgram> nodes = named.map(List::of).orElse(search.nodes());
-    discovery = new Discovery(usersKeys, nodes);
-    hasProbed = mustProbe || !isConfigured();
+    file = usersKeys;
+    search = ProgramSearch.run(root);
+    discovery = new Discovery(usersKeys, search.nodes(), prober);
+    hasProbed = !isConfigured();
     if (hasProbed) {
-      discovery.probe(prober);
+      discovery.probeUnnamed();
     }
-    List<String> guesses = new ArrayList<>();
-    for (Map.Entry<String, UserProgram> guess : discovery.guesses().entrySet()) {
-      guesses.addAll(usersKeys.toLines(guess.getKey(), guess.getValue()));
-    }
-    file = usersKeys.with(guesses);
-    fileOnDisk = found.isGenerated() ? file : found;
-    hashes = new SourceHashes(sources, file.programs());
-    boolean needsFile = !guesses.isEmpty() || ProjectFile.existsIn(root);
-    boolean hasSaved =
-        needsFile
-            && found.isGenerated()
-            && withUnusedPrograms().save(/* isGuess= */ named.isEmpty());
-    if (file.programs().isEmpty() && nodes.isEmpty()) {
+    updateGuesses();
+    if (file.programs().isEmpty() && search.nodes().isEmpty()) {
+      saveGuesses();
       if (!search.tools().isEmpty()) {
-        notices.accept(String.join("\n", describeUnusedPrograms()));
+        notices.accept(String.join("\n", describeUnusedPrograms(askedPart)));
       }
       throw new UserError("found no node in %s. %s".formatted(root, adviceWithoutNode()));
-    } else if (!guesses.isEmpty() && !found.isGenerated()) {
-      notices.accept(
-          "beyond %s, guessing %s".formatted(ProjectFile.NAME, String.join(", ", guesses)));
-    } else if (!guesses.isEmpty() && hasSaved) {
-      notices.accept(
-          "found programs for %s, and recorded them in %s, which you may edit"
-              .formatted(String.join(", ", discovery.guesses().keySet()), ProjectFile.NAME));
     }
   }
 
-  private ProjectFile withUnusedPrograms() {
-    return file.with(describeUnusedPrograms().stream().map(line -> "# " + line.strip()).toList());
+  /** Probes all nodes, which may give the open parts a program. */
+  public void searchMissing() throws IOException {
+    hasProbed = true;
+    discovery.probeAll();
+    updateGuesses();
+  }
+
+  /** Probes the program of a part if that is only a guess, and corrects the guess. */
+  public void verifyGuess(Part part, String challenge) throws IOException {
+    ProgramSettings tested = programOf(part).orElseThrow();
+    for (UserProgram node : Set.copyOf(discovery.guesses().values())) {
+      if (tested.starts(node) && !usersKeys.assigns(part.name())) {
+        discovery.verify(node, challenge);
+      }
+    }
+    updateGuesses();
+  }
+
+  private void updateGuesses() {
+    List<String> guesses = new ArrayList<>();
+    discovery.guesses().forEach((part, node) -> guesses.addAll(usersKeys.toLines(part, node)));
+    List<ProgramSettings> before = file.programs();
+    file = usersKeys.with(guesses);
+    if (!found.isGenerated() && !guesses.isEmpty() && !file.programs().equals(before)) {
+      notices.accept(
+          "beyond %s, guessing %s".formatted(ProjectFile.NAME, String.join(", ", guesses)));
+    }
+  }
+
+  /** Writes the guesses into the project's file, unless that file is the user's. */
+  public void saveGuesses() throws IOException {
+    Set<String> parts = discovery.guesses().keySet();
+    if (found.isGenerated() && (!parts.isEmpty() || ProjectFile.existsIn(file.root()))) {
+      List<String> comments =
+          describeUnusedPrograms("").stream().map(line -> "# " + line.strip()).toList();
+      if (file.with(comments).saveAsGuesses() && !parts.isEmpty()) {
+        notices.accept(
+            "found programs for %s, and recorded them in %s, which you may edit"
+                .formatted(String.join(", ", parts), ProjectFile.NAME));
+      }
+    }
   }
 
   private String adviceWithoutNode() {
     if (!problems().isEmpty()) {
       return String.join(" ", problems()); // A problem, such as a missing tool, names its cure.
+    } else if (!search.tools().isEmpty()) {
+      return HOW_TO_SELECT;
     }
     return search
-        .findNodeInOtherLanguage()
+        .findSourceOfNode()
         .map(path -> HOW_TO_NAME.formatted(file.root().relativize(path), ProjectFile.NAME))
         .orElse(HOW_TO_BEGIN);
   }
@@ -140,17 +163,6 @@ public final class Project {
     return neighbors;
   }
 
-  /** Returns a hash of the files from which a program may be built; see {@link SourceHashes}. */
-  public String sourcesHash(ProgramSettings program) {
-    return hashes.hashOf(program);
-  }
-
-  /** Looks at the files again, and returns whether a program's {@link #sourcesHash} has changed. */
-  public boolean hasChanged(ProgramSettings program) throws IOException {
-    ProjectSources now = ProjectSources.scan(file.root(), file.programs());
-    return !new SourceHashes(now, file.programs()).hashOf(program).equals(sourcesHash(program));
-  }
-
   /** Returns the reasons why the search may have missed programs. */
   public List<String> problems() {
     return search.problems().stream().map("Some programs are unknown: %s."::formatted).toList();
@@ -169,15 +181,22 @@ public final class Project {
 
   /** Returns the line that the user can append to the file to assign a program to a part. */
   public String lineThatSelects(String partNumber, UserProgram program) {
-    return fileOnDisk.toOverridingLine(partNumber, program);
+    return (found.isGenerated() ? file : found).toOverridingLine(partNumber, program);
   }
 
-  /** Lists the programs that no part uses, each as the line that selects it. */
-  public List<String> describeUnusedPrograms() {
+  /**
+   * Lists the programs that no part uses, each as the line that selects it.
+   *
+   * @param openPart the number of the part that needs a program, or an empty string
+   */
+  public List<String> describeUnusedPrograms(String openPart) {
     List<String> lines = new ArrayList<>();
-    listUnused("No part uses these nodes:", search.nodes(), lines);
+    listUnused("No part uses these nodes:", search.nodes(), openPart, lines);
     listUnused(
-        "These programs were not run, because they may not be nodes:", search.tools(), lines);
+        "These programs were not run, because they may not be your nodes:",
+        search.tools(),
+        openPart,
+        lines);
     if (!lines.isEmpty()) {
       lines.add("Such a line at the end of %s selects its program.".formatted(ProjectFile.NAME));
       lines.add("Change the line's number if the program solves another part.");
@@ -185,16 +204,22 @@ public final class Project {
     return lines;
   }
 
-  private void listUnused(String title, List<UserProgram> programs, List<String> lines) {
+  private void listUnused(
+      String title, List<UserProgram> programs, String openPart, List<String> lines) {
     List<UserProgram> unused = programs.stream().filter(program -> !isInUse(program)).toList();
     if (!unused.isEmpty()) {
       lines.add(title);
-      unused.forEach(
-          each -> lines.add("  " + lineThatSelects(discovery.suggestPart(each, file), each)));
+    }
+    Comparator<String> bestFirst =
+        Comparator.comparing((String part) -> !part.equals(openPart)).thenComparing(file::assigns);
+    for (UserProgram program : unused) {
+      String part = Collections.min(discovery.possiblePartsOf(program), bestFirst);
+      lines.add("  " + lineThatSelects(part, program));
     }
   }
 
-  private boolean isInUse(UserProgram program) {
+  /** Returns whether a program is that of some part. */
+  public boolean isInUse(UserProgram program) {
     return file.programs().stream().anyMatch(settings -> settings.starts(program));
   }
 }

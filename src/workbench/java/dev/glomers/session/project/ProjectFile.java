@@ -11,6 +11,7 @@ import dev.glomers.support.text.Spelling;
 import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,14 +63,25 @@ public final class ProjectFile {
     values = new TreeMap<>(new ConfigFile(NAME, text).toSource(0).getProperties());
   }
 
-  /** Returns the nearest directory that has the file, or else the given directory. */
+  /** Returns the nearest directory of the repository that has the file, or else the given one. */
   public static Path findRoot(Path directory) {
-    for (Path root = directory; root != null; root = root.getParent()) {
-      if (existsIn(root)) {
-        return root;
-      }
+    return possibleRoots(directory).stream()
+        .filter(ProjectFile::existsIn)
+        .findFirst()
+        .orElse(directory);
+  }
+
+  /** Returns a directory and its ancestors, up to the root of its Git repository if it has one. */
+  public static List<Path> possibleRoots(Path directory) {
+    List<Path> roots = new ArrayList<>();
+    for (Path root = directory; root != null; root = isRepository(root) ? null : root.getParent()) {
+      roots.add(root);
     }
-    return directory;
+    return roots;
+  }
+
+  static boolean isRepository(Path directory) {
+    return Files.exists(directory.resolve(".git"));
   }
 
   public static boolean existsIn(Path directory) {
@@ -92,6 +104,7 @@ public final class ProjectFile {
         "%s is larger than the limit of %d MB".formatted(path, MAX_MEGABYTES));
     ProjectFile file = new ProjectFile(partNames, root, ConfigFile.read(path).text());
     file.requireKnownKeys();
+    file.values.forEach(ProjectFile::requireUsableValue);
     file.programs().forEach(ProgramSettings::requireOneProgram);
     return file;
   }
@@ -112,6 +125,15 @@ public final class ProjectFile {
     }
   }
 
+  /** A value ends up in paths and commands, which cannot hold every character. */
+  private static void requireUsableValue(String key, String value) {
+    try {
+      Path unused = Path.of(value);
+    } catch (InvalidPathException e) {
+      throw new UserError("%s: the value of %s is invalid: %s".formatted(NAME, key, e.getReason()));
+    }
+  }
+
   /** Returns the beginnings of the keys that apply to a part, from general to specific. */
   private static List<String> prefixesOf(String partName) {
     if (!partName.matches("\\d.*")) {
@@ -128,6 +150,11 @@ public final class ProjectFile {
 
   /** Returns whether the file holds nothing but guesses, so that a check may replace it. */
   boolean isGenerated() {
+    return isGenerated(text);
+  }
+
+  /** Returns whether a text is that of a file of guesses. */
+  public static boolean isGenerated(String text) {
     String unixText = text.replace("\r\n", "\n");
     return unixText.equals(withChecksum(unixText.substring(unixText.indexOf('\n') + 1)));
   }
@@ -249,13 +276,9 @@ public final class ProjectFile {
         : new ProjectFile(partNames, root, text + "\n" + String.join("\n", lines) + "\n");
   }
 
-  /**
-   * Writes this file unless the user has edited the one on disk, and returns whether that changed.
-   *
-   * @param isGuess whether a later check may replace the file
-   */
-  boolean save(boolean isGuess) throws IOException {
-    String newText = isGuess ? withChecksum(text) : text;
+  /** Writes these guesses unless the file on disk is the user's. Returns whether it changed. */
+  boolean saveAsGuesses() throws IOException {
+    String newText = withChecksum(text);
     ProjectFile onDisk = read(root);
     boolean replaces = onDisk.isGenerated() && !onDisk.text.equals(newText);
     if (replaces) {

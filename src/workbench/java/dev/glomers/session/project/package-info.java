@@ -6,8 +6,7 @@
  *   <li>{@code ProjectFile} reads the file, and returns the {@code ProgramSettings} of a part.
  *   <li>{@code Discovery} fills the gaps of the file. {@code ProgramSearch} lists the nodes for it,
  *       and {@code ProgramNames} matches their paths to parts.
- *   <li>{@code ProjectSources} lists the source files, and {@code SourceHashes} estimates whether a
- *       program has changed.
+ *   <li>{@code ProjectFiles} lists the files that are source, and those that a program could read.
  *   <li>{@code Starter} writes a new project.
  * </ul>
  */

@@ -11,10 +11,10 @@ import dev.glomers.part.Parts;
 import dev.glomers.session.check.ladder.FactoryNodes;
 import dev.glomers.session.check.ladder.FindingFiles;
 import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.selection.CheckOutcome;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
 import dev.glomers.session.check.selection.PartStatus.Origin;
-import dev.glomers.session.project.ProjectSources;
 import dev.glomers.simulation.Wiring;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
@@ -147,12 +147,43 @@ class WatchTest {
   }
 
   @Test
+  void saveIsNoticedAfterAPathThatIsInvalid() throws IOException {
+    Path settings = Files.writeString(root.resolve("glomers.properties"), "bin=./node");
+    SaveWatcher watcher = new SaveWatcher(() -> root, Optional.empty());
+
+    Files.writeString(settings, "bin=a\\u0000b");
+    assertThat(watcher.findChange()).isPresent();
+    Files.writeString(settings, "bin=./node");
+    assertThat(watcher.findChange()).isPresent();
+  }
+
+  @Test
+  void productIsAChangeOnlyIfNoCheckHasWrittenIt() throws IOException {
+    Files.writeString(root.resolve("glomers.properties"), "bin=./run.sh");
+    Path product = Files.createDirectory(root.resolve("dist")).resolve("main.py");
+    IdleWatcher watcher = new IdleWatcher(new SaveWatcher(() -> root, Optional.empty()));
+
+    watcher
+        .pausedDuring(
+            rerun -> {
+              Files.writeString(product, "by the check");
+              assertThat(watcher.findChange()).isEmpty();
+              return new CheckOutcome.AlreadyPrinted(ExitStatus.OK);
+            })
+        .check(/* rerun= */ false);
+    assertThat(watcher.findChange()).isEmpty();
+
+    Files.writeString(product, "by the user, later");
+    assertThat(watcher.findChange()).get().asString().endsWith("main.py");
+  }
+
+  @Test
   void onlyAChangeOfSourceIsASave() throws IOException {
     Path source = Files.writeString(root.resolve("node.c"), "one");
     Path settings = Files.writeString(root.resolve("glomers.properties"), "bin=./other");
     SaveWatcher watcher = new SaveWatcher(() -> root, Optional.empty());
 
-    Files.writeString(root.resolve("out.txt"), ProjectSources.WATCH_BANNER + "\n1-echo passed");
+    Files.writeString(root.resolve("out.txt"), SaveWatcher.BANNER + "\n1-echo passed");
     Files.setLastModifiedTime(source, FileTime.fromMillis(0));
     assertThat(watcher.findChange()).isEmpty();
 

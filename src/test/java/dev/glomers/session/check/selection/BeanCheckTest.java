@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.Suite;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.part.Part;
+import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.beans.QuarkusStarter;
 import dev.glomers.session.check.ladder.FindingFiles;
 import dev.glomers.session.check.ladder.LadderClimb;
 import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartTester;
+import dev.glomers.session.check.report.ProjectChanges;
 import dev.glomers.session.check.report.SaveWatcher;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
@@ -69,7 +71,7 @@ class BeanCheckTest {
           }
 
           @Override
-          public List<Part> probe(NodesUnderTest nodes, List<Part> parts) {
+          public Reactions probe(NodesUnderTest nodes, List<Part> parts) {
             throw new AssertionError("the configuration selects the beans");
           }
         };
@@ -136,8 +138,29 @@ class BeanCheckTest {
   }
 
   @Test
+  void passIsForgottenWhenAClassInTheFileOfAnotherChallengeChanges() throws IOException {
+    String other =
+        """
+        package org.acme;
+        import dev.glomers.runtime.*;
+        @jakarta.inject.Singleton @jakarta.inject.Named("other")
+        public class Other implements Challenge {
+          public void start(Cluster cluster, Handlers on) {}
+        }
+        class Flag { static boolean isSet() { return %s; } }
+        """;
+    starter.writeEcho("", "if (Flag.isSet()) " + WRONG_REPLY);
+    Files.writeString(starter.sourceOf("Other"), other.formatted(false));
+    assertThat(check().verdict()).isEqualTo(Verdict.PASSED);
+
+    Files.writeString(starter.sourceOf("Other"), other.formatted(true));
+
+    assertThat(check().verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
   void saveOfTheEnvFileWakesTheWatcher() throws IOException {
-    SaveWatcher.Changes changes = SaveWatcher.ofBeans(directory);
+    ProjectChanges changes = SaveWatcher.ofBeans(directory);
 
     Files.writeString(directory.resolve(".env"), "WRONG=true\n");
 
@@ -217,7 +240,7 @@ class BeanCheckTest {
     check();
     assertThat(check(Map.of()).origin())
         .as("an unchanged pass")
-        .isEqualTo(PartStatus.Origin.SIMILAR_PROGRAM);
+        .isEqualTo(PartStatus.Origin.UNCHANGED);
 
     for (int step = 0; step < Suite.choose(12, 30); step++) {
       project.change(random);

@@ -3,6 +3,7 @@ package dev.glomers.session.check.selection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.glomers.output.terminal.Console;
 import dev.glomers.session.check.report.CheckReport;
@@ -119,26 +120,79 @@ class CheckTest {
   }
 
   @Test
-  void partInProgressRunsBeforeThePartsThatShareItsSource() throws IOException {
+  void partInProgressFailsBeforeTheEarlierPartsAreTestedAgain() throws IOException {
     machine.write(FILE, "bin=node.py");
     machine.writeScript("node.py", "solves:1");
     machine.check("");
-    machine.writeScript("node.py", "solves:1 edited");
+    machine.writeScript("node.py", "broken");
 
-    assertThat(printed(machine.check(""))).contains("1-echo (passed)*");
-    assertThat(machine.tests).containsExactly("2 real");
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED").doesNotContain("FAILED 2:");
+    assertThat(machine.tests).containsExactly("2 real", "1 real");
+    assertThat(machine.earlyFailures)
+        .map(CheckTest::printed)
+        .singleElement(STRING)
+        .contains("FAILED 2:");
   }
 
   @Test
   void plainCheckMarksRememberedPassesAndClaimsNothingAboutToday() throws IOException {
     passEverythingInPython();
-    machine.write(FakeMachine.RUNTIME_FILE, "BUG");
 
     assertThat(printed(machine.check("")))
         .contains("1-echo (passed) ", "glomers check all")
         .doesNotContain("All 14");
     assertThat(machine.tests).isEmpty();
-    assertThat(machine.check("all").exitStatus()).isEqualTo(ExitStatus.TEST_FAILED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dist/main.py", "store/a.py", ".env", "a.md", "node_modules/a/index.js"})
+  void everyFileOfTheProjectCountsForAScript(String library) throws IOException {
+    machine.write(FILE, "1.bin=node.py");
+    machine.writeScript("node.py", "solves:1 reads:" + library);
+    machine.write(library, "");
+    machine.check("");
+    machine.write(library, "BUG");
+
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED");
+  }
+
+  @Test
+  void storedRunsAndCommitsKeepAPass() throws IOException {
+    passEverythingInPython();
+    machine.write("store/echo/today/node-logs/n0.log", "");
+    machine.write(".git/index", "");
+    machine.check("");
+
+    assertThat(machine.tests).isEmpty();
+  }
+
+  @Test
+  void passOfAFileThatWasSavedDuringTheTestIsNotRemembered() throws IOException {
+    machine.write(FILE, "1.bin=node.py");
+    machine.writeScript("node.py", "reads:lib.py");
+    machine.write("lib.py", "");
+    machine.beforeStep = () -> assertThat(machine).satisfies(it -> it.write("lib.py", "solves:1"));
+    machine.check("");
+    machine.beforeStep = () -> {};
+    machine.write("lib.py", "");
+
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED");
+  }
+
+  @Test
+  void saveAfterTheBuildOfAProbeIsNotTakenForTheTestedVersion() throws IOException {
+    machine.writeGoNode("node", "solves:1");
+    machine.writeGoNode("other", "");
+    machine.beforeStep =
+        () -> {
+          if (machine.builds.contains("node")) {
+            assertThat(machine).satisfies(it -> it.writeGoNode("node", "solves:1 BUG"));
+          }
+        };
+    machine.check("");
+    machine.beforeStep = () -> {};
+
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED");
   }
 
   @Test
@@ -151,18 +205,22 @@ class CheckTest {
   }
 
   @Test
-  void checkOfAllPartsReusesTheResultsOfTheSameModule() throws IOException {
-    passEverythingInGo();
+  void editOfOneGoProgramKeepsThePassOfAnother() throws IOException {
+    machine.write(FILE, "1.go=echo\n2.go=ids");
+    machine.writeGoNode("echo", "solves:1");
+    machine.writeGoNode("ids", "");
+    machine.check("");
+    machine.writeGoNode("ids", "edited");
 
-    assertThat(printed(machine.check("all"))).contains("1-echo (passed) ", "All 14 parts pass");
-    assertThat(machine.tests).isEmpty();
-    assertThat(machine.builds).containsExactly("node");
+    assertThat(printed(machine.check(""))).contains("1-echo (passed) ");
+    assertThat(machine.tests).containsExactly("2 simulated");
+    assertThat(machine.earlyFailures).isEmpty();
     assertThat(machine.openBuilds).hasValue(0);
   }
 
   @ParameterizedTest
-  @CsvSource({"--rerun, 14", "3c, 1"})
-  void rerunAndSinglePartUseNoEarlierResult(String argument, int testCount) throws IOException {
+  @CsvSource({"--rerun, 14", "all, 14", "3c, 1"})
+  void rerunAndNamedPartsUseNoEarlierResult(String argument, int testCount) throws IOException {
     passEverythingInGo();
     machine.check(argument);
 
@@ -347,6 +405,22 @@ class CheckTest {
     assertThat(printed(machine.check("all"))).contains("2-unique-ids passed", "go=3e-batches");
     assertThat(String.join(" ", machine.notices)).contains("2.go=other");
     assertThat(Files.readString(root.resolve(FILE))).isEqualTo("1.go=one\n3.go=one");
+  }
+
+  @Test
+  void progressSurvivesTheUpgradeFromRelease4eceeaf() throws IOException {
+    machine.write(FILE, "3.bin=node.py\n3.args=--fast");
+    machine.writeScript("node.py", "solves:3b");
+    String entry =
+        """
+        {"program": "{bin=%s}", "sourcesHash": "a", "buildHash": "", "verdict": "PASSED",
+         "isSimulated": false, "figures": {}, "isWeak": false, "caveats": []}
+        """;
+    machine.write(".glomers-cache/3a-broadcast.result.json", entry.formatted("node.py"));
+    machine.write(".glomers-cache/3b-broadcast.result.json", entry.formatted("other.py"));
+
+    assertThat(printed(machine.check("")))
+        .contains("3a-broadcast (passed)*", "3b-broadcast passed");
   }
 
   @Test

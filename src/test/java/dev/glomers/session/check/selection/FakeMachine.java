@@ -5,6 +5,7 @@ import dev.glomers.output.report.FailureReport;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartTester;
@@ -12,6 +13,7 @@ import dev.glomers.session.check.ladder.PlatformDoubt;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
@@ -25,12 +27,16 @@ import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * A toolchain and a tester without any process, for the project in one directory. The words in a
@@ -43,21 +49,30 @@ import java.util.concurrent.atomic.AtomicInteger;
  *   <li>{@code USIZE} fails in the simulator, in a way that a native build can refute;
  *   <li>{@code RARE} fails in the simulator, in a way that a native build can only confirm;
  *   <li>{@code CRASH} fails as real processes, with another anomaly than all other failures;
- *   <li>{@code BUG} fails every part.
+ *   <li>{@code BUG} fails every part;
+ *   <li>{@code dies:3} crashes on the requests of that challenge;
+ *   <li>{@code reads:lib/a.py} makes a script read that file of the project while it runs.
  * </ul>
  *
- * <p>A Go program is compiled together with {@link #GO_LIBRARY}. A real process also reads {@link
- * #RUNTIME_FILE} while it runs, which neither a compiler nor the scan of the sources sees.
+ * <p>A Go program is compiled together with {@link #GO_LIBRARY}. The command {@code sh} is an
+ * interpreter of the script in its first argument.
  */
 final class FakeMachine implements Builder, PartTester, Check.Listener {
   static final String GO_LIBRARY = "internal/build/library.go";
-  static final String RUNTIME_FILE = "dist/helper.py";
+
+  private static final Pattern READ = Pattern.compile("reads:(\\S+)");
 
   /** Reading the configuration of all parts would take longer than a check. */
   private static final Map<String, CheckRequest> REQUESTS = new ConcurrentHashMap<>();
 
   /** Each entry is the number of a part, and "simulated" or "real". */
   final List<String> tests = new CopyOnWriteArrayList<>();
+
+  /** Each entry is the number of a part, and the name of a program that has ever passed it. */
+  final Set<String> passes = ConcurrentHashMap.newKeySet();
+
+  /** The parts in progress that the check has shown before it tested earlier parts again. */
+  final List<CheckResult> earlyFailures = new CopyOnWriteArrayList<>();
 
   final List<String> builds = new CopyOnWriteArrayList<>();
   final List<String> notices = new CopyOnWriteArrayList<>();
@@ -70,7 +85,7 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
 
   private final Path root;
 
-  private final class Nodes implements NodesUnderTest {
+  private class Nodes implements NodesUnderTest {
     private final String text;
     private final boolean isCompiled;
     private final boolean isSimulated;
@@ -98,6 +113,17 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     }
   }
 
+  private final class Module extends Nodes implements NodesUnderTest.Simulated {
+    Module(String text) {
+      super(text, true, true);
+    }
+
+    @Override
+    public Simulation simulation(Part part, OfficialTest test) {
+      throw new AssertionError("only the tester runs nodes");
+    }
+  }
+
   FakeMachine(Path root) {
     this.root = root;
   }
@@ -107,14 +133,21 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     tests.clear();
     builds.clear();
     notices.clear();
+    earlyFailures.clear();
     return Check.run(
         REQUESTS.computeIfAbsent(argument, FakeMachine::parse), root, this, this, this);
+  }
+
+  /** Runs {@code glomers check} with a program on the command line. */
+  CheckResult check(String argument, UserProgram program) throws IOException {
+    TestSpec spec = TestSpec.of(argument.isEmpty() ? "all" : argument).program(program).build();
+    return Check.run(CheckRequest.of(spec, !argument.isEmpty(), false), root, this, this, this);
   }
 
   private static CheckRequest parse(String argument) {
     boolean namesParts = !argument.isEmpty() && !argument.equals("--rerun");
     TestSpec spec = TestSpec.of(namesParts ? argument : "all").build();
-    return CheckRequest.of(spec, namesParts, argument.equals("--rerun"), Path.of("/"));
+    return CheckRequest.of(spec, namesParts, argument.equals("--rerun"));
   }
 
   Path write(String path, String text) throws IOException {
@@ -146,13 +179,17 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   @Override
   public NodesUnderTest buildForSimulator(UserProgram program) throws IOException {
     UserError.throwUnless(hasSimulator, "Node.js is missing");
-    return new Nodes(compile(program), true, true);
+    return new Module(compile(program));
   }
 
   @Override
   public NodesUnderTest buildForProcesses(UserProgram program) throws IOException {
     if (program.isSource()) {
       return new Nodes(compile(program), true, false);
+    }
+    if (program.path().equals(Path.of("sh"))) {
+      UserError.throwUnless(!program.arguments().isEmpty(), "the interpreter needs a script");
+      return new Nodes("reads:" + program.arguments().get(0), false, false);
     }
     UserError.throwUnless(Files.isExecutable(program.path()), "the script is not executable");
     return new Nodes(Files.readString(program.path()), false, false);
@@ -182,11 +219,13 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     if (nodes.isSimulated && nodes.text.contains("STORM")) {
       throw new CannotSimulateException("a message storm");
     }
-    String text = nodes.text + (nodes.isSimulated ? "" : readIfExists(RUNTIME_FILE));
+    String text = withFilesRead(nodes.text, new HashSet<>());
     PlatformDoubt doubt = nodes.isSimulated ? doubtAbout(text) : PlatformDoubt.NONE;
-    boolean crashes = !nodes.isSimulated && text.contains("CRASH");
+    boolean crashes =
+        (!nodes.isSimulated && text.contains("CRASH")) || text.contains("dies:" + number.charAt(0));
     boolean fails = text.contains("BUG") || crashes || doubt != PlatformDoubt.NONE;
     if (text.contains("solves:" + number + " ") && !fails) {
+      passes.add(number + " " + spec.program().name());
       return new PartResult.Passed(
           Verdict.PASSED,
           nodes.isSimulated,
@@ -216,6 +255,16 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
         doubt);
   }
 
+  private String withFilesRead(String text, Set<String> read) throws IOException {
+    StringBuilder whole = new StringBuilder(text + " ");
+    for (MatchResult file : READ.matcher(text).results().toList()) {
+      if (read.add(file.group(1))) {
+        whole.append(withFilesRead(readIfExists(file.group(1)), read));
+      }
+    }
+    return whole.toString();
+  }
+
   private static PlatformDoubt doubtAbout(String text) {
     if (text.contains("USIZE")) {
       return PlatformDoubt.REFUTABLE;
@@ -224,11 +273,14 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   }
 
   @Override
-  public List<Part> probe(NodesUnderTest built, List<Part> parts) {
+  public Reactions probe(NodesUnderTest built, List<Part> parts) throws IOException {
     tests.add("probe");
-    return parts.stream()
-        .filter(part -> ((Nodes) built).text.contains("solves:" + part.name().charAt(0)))
-        .toList();
+    String text = withFilesRead(((Nodes) built).text, new HashSet<>());
+    return new Reactions(partsIn(text, "solves:", parts), partsIn(text, "dies:", parts));
+  }
+
+  private static List<Part> partsIn(String text, String word, List<Part> parts) {
+    return parts.stream().filter(part -> text.contains(word + part.name().charAt(0))).toList();
   }
 
   private void step() {
@@ -247,4 +299,9 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
 
   @Override
   public void finished(PartStatus status) {}
+
+  @Override
+  public void beforeRetest(CheckResult partInProgress) {
+    earlyFailures.add(partInProgress);
+  }
 }

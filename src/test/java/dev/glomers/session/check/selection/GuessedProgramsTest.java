@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.glomers.output.terminal.Console;
 import dev.glomers.session.check.report.CheckReport;
-import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.ShellWords;
@@ -22,6 +21,8 @@ import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a check shows its guesses, and that its advice corrects a wrong guess. */
 class GuessedProgramsTest {
@@ -55,10 +56,7 @@ class GuessedProgramsTest {
   }
 
   private CheckResult checkGoProgram(String part, Path path) throws IOException {
-    TestSpec spec =
-        TestSpec.of(part).program(UserProgram.ofOptions(path, null, null, List.of())).build();
-    CheckRequest request = CheckRequest.of(spec, !part.equals("all"), false, root);
-    return Check.run(request, root, machine, machine, machine);
+    return machine.check(part, UserProgram.ofOptions(path, null, null, List.of()));
   }
 
   @Test
@@ -122,7 +120,7 @@ class GuessedProgramsTest {
     machine.writeGoNode("echo", "solves:1");
     machine.writeGoNode("snowflake", "solves:2 BUG");
 
-    assertThat(outputOf("")).contains("FAILED 2");
+    assertThat(outputOf("")).contains("FAILED 2:");
     String rewritten = Files.readString(file);
     Files.delete(file);
     machine.check("1");
@@ -138,7 +136,7 @@ class GuessedProgramsTest {
     assertThat(machine.tests).containsExactly("1 simulated");
     machine.writeGoNode("echo", "solves:1");
 
-    assertThat(outputOf("")).contains("FAILED 2");
+    assertThat(outputOf("")).contains("FAILED 2:");
   }
 
   @Test
@@ -161,12 +159,62 @@ class GuessedProgramsTest {
   }
 
   @Test
-  void programOfTheCommandLineIsNotReplacedByAGuess() throws IOException {
+  void programOfTheCommandLineLeavesNoTrace() throws IOException {
     machine.writeGoNode("echo", "");
     machine.writeGoNode("mine", "solves:1");
-    checkGoProgram("all", root.resolve("mine"));
+    checkGoProgram("", root.resolve("mine"));
 
-    assertPasses("1");
+    assertThat(file).doesNotExist();
+    assertThat(outputOf("")).contains("FAILED 1:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "all"})
+  void namedProgramIsTestedOnTheChallengesOnWhichItCrashes(String argument) throws IOException {
+    machine.writeGoNode("node", "solves:4 dies:2");
+
+    assertThat(checkGoProgram(argument, root.resolve("node")).answers())
+        .map(status -> status.part() + " " + status.result().verdict())
+        .containsExactly("4-g-counter PASSED", "2-unique-ids FAILED");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "3a", "4"})
+  void answersOutweighNames(String part) throws IOException {
+    machine.writeGoNode("w1/a", "solves:2");
+    machine.writeGoNode("w2/a", "solves:3a");
+    machine.writeGoNode("w3/a", "solves:4");
+
+    assertPasses(part);
+  }
+
+  @Test
+  void unfinishedCopyOfAnotherProgramKeepsThePartThatItNames() throws IOException {
+    machine.writeGoNode("echo", "solves:1");
+    machine.writeGoNode("3a-broadcast", "solves:1 solves:3a solves:3b");
+    machine.writeGoNode("3b-broadcast", "solves:1");
+
+    assertThat(outputOf("3b")).contains("FAILED 3b:");
+  }
+
+  @Test
+  void offeredLineHasTheNumberOfThePartThatNeedsAProgram() throws IOException {
+    machine.writeScript("broadcast.py", "solves:3a");
+    machine.write("tally.js", "#!/usr/bin/env node\n// solves:4 ").toFile().setExecutable(true);
+
+    Files.writeString(file, lineOf(outputOf("4"), "4.bin=./tally"));
+
+    assertPasses("4");
+  }
+
+  @Test
+  void scriptWithTheProtocolInASiblingGetsOnlyTheLineThatSelectsIt() throws IOException {
+    machine.write("wire.py", "in_reply_to");
+    machine.write("main.py", "#!/usr/bin/env python3\n# solves:4 ").toFile().setExecutable(true);
+
+    assertThatThrownBy(() -> machine.check("4")).message().doesNotContain("build=");
+    Files.writeString(file, lineOf(machine.notices.get(0), "4.bin="));
+    assertPasses("4");
   }
 
   @Test
@@ -196,11 +244,11 @@ class GuessedProgramsTest {
   @Test
   void newProgramDoesNotInheritThePassesOfAnother() throws IOException {
     machine.writeGoNode("broadcast-1", "solves:3a solves:3b solves:3c");
-    assertThat(outputOf("")).contains("FAILED 3d");
+    assertThat(outputOf("")).contains("FAILED 3d:");
 
     machine.writeGoNode("broadcast-2", "solves:3b");
 
-    assertThat(outputOf("")).contains("FAILED 3c");
+    assertThat(outputOf("")).contains("FAILED 3c:");
   }
 
   @Test
@@ -240,13 +288,14 @@ class GuessedProgramsTest {
   }
 
   @Test
-  void programKeepsItsEarlierPassesWhenItsArgumentsChange() throws IOException {
-    Files.writeString(file, "3.go=broadcast\n");
-    machine.writeGoNode("broadcast", "solves:3a");
-    assertThat(outputOf("")).contains("FAILED 3b");
+  void scriptDoesNotInheritThePassesOfAnotherScriptOfItsInterpreter() throws IOException {
+    machine.write("old.py", "solves:3a");
+    machine.write("new.py", "");
+    Files.writeString(file, "3.bin=sh\n3.args=old.py\n");
+    assertPasses("3a");
 
-    Files.writeString(file, "3.go=broadcast\n3.args=--interval 500\n");
+    Files.writeString(file, "3.bin=sh\n3.args=new.py\n");
 
-    assertThat(outputOf("")).contains("(passed)*", "FAILED 3b");
+    assertThat(outputOf("")).contains("FAILED 3a:");
   }
 }

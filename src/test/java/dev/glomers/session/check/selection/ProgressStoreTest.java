@@ -23,8 +23,7 @@ class ProgressStoreTest {
   private final ProgressStore.Entry entry =
       new ProgressStore.Entry(
           "{go=.}",
-          "sources",
-          "build",
+          "hash",
           Verdict.PASSED,
           true,
           Map.of(Figure.MSGS_PER_OP, 2.5),

@@ -21,12 +21,13 @@ public interface PartTester {
    */
   PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException;
 
-  /** Returns those of some parts whose requests the nodes answer, rightly or wrongly. */
-  default List<Part> probe(NodesUnderTest nodes, List<Part> parts) throws IOException {
+  /** Finds out how the nodes react to the requests of some parts. */
+  default WorkloadDetector.Reactions probe(NodesUnderTest nodes, List<Part> parts)
+      throws IOException {
     try (Progress progress = Progress.start("looking for programs")) {
       progress.show("sending a request of each challenge");
       TestRunner runner = (test, seed, trace) -> nodes.run(parts.get(0), test, seed, trace);
-      return WorkloadDetector.implementedParts(runner, parts);
+      return WorkloadDetector.reactionsOf(runner, parts);
     }
   }
 }

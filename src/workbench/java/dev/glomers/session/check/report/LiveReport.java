@@ -7,7 +7,10 @@ import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.ProvisionalEvidence;
 import dev.glomers.session.check.selection.Check;
+import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
+import dev.glomers.session.course.Course;
+import dev.glomers.spec.ReplayCommand;
 import dev.glomers.support.text.Notice;
 
 /** Prints each pass while the check goes on. A failure waits for the end, to stay on the screen. */
@@ -23,6 +26,17 @@ public record LiveReport(Console out) implements Check.Listener {
         .show(
             "the simulator found this anomaly. It counts once a native build fails too.",
             finding.report().explanation());
+  }
+
+  /** Real processes may need minutes for the earlier parts, so the failure does not wait. */
+  @Override
+  public void beforeRetest(CheckResult partInProgress) {
+    PartStatus status = partInProgress.focus().orElseThrow();
+    new CheckReport(out, partInProgress).printExplanation(status);
+    String part = Course.numberOf(status.part());
+    out.printParagraph("The earlier parts are tested again, because their inputs have changed.");
+    out.printCommand(
+        "to test only " + part + ":", ReplayCommand.formatCheck(partInProgress.spec(), part));
   }
 
   @Override

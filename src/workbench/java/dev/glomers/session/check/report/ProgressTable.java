@@ -92,7 +92,7 @@ final class ProgressTable {
       legend.add("( ): the result of an earlier check");
     }
     if (origins.contains(Origin.EARLIER_VERSION)) {
-      legend.add("*: of an earlier version of your program or of Glomers");
+      legend.add("*: your program may have changed since");
     }
     return String.join("; ", legend);
   }
@@ -143,7 +143,7 @@ final class ProgressTable {
     String label = labelOf(status.result());
     return switch (status.origin()) {
       case THIS_CHECK -> label;
-      case SAME_MODULE, SIMILAR_PROGRAM -> "(" + label + ")";
+      case UNCHANGED -> "(" + label + ")";
       case EARLIER_VERSION -> "(" + label + ")*";
     };
   }

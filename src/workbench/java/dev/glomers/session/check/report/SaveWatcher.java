@@ -1,9 +1,10 @@
 package dev.glomers.session.check.report;
 
 import dev.glomers.session.beans.Fingerprint;
+import dev.glomers.session.project.FileSnapshot;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
-import dev.glomers.session.project.ProjectSources;
+import dev.glomers.session.project.ProjectFiles;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
@@ -28,12 +29,12 @@ import java.util.function.Supplier;
  * <p>The watcher polls, because Java's {@code WatchService} takes seconds on macOS and misses the
  * changes in a Docker mount.
  */
-public final class SaveWatcher {
-  /** The files of one kind of project. */
-  public interface Changes {
-    /** Returns a file that has changed since the last look, relative to the working directory. */
-    Optional<Path> findChange() throws IOException;
-  }
+public final class SaveWatcher implements ProjectChanges {
+  /**
+   * The first line of {@code glomers check --watch}. A file that contains it is a copy of that
+   * command's output, such as {@code tee} writes, and is no source.
+   */
+  static final String BANNER = "Glomers checks your project after each save.";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -45,10 +46,10 @@ public final class SaveWatcher {
 
   private final Optional<UserProgram> namedProgram;
   private final Map<Path, Optional<String>> hashesByFile = new HashMap<>();
-  private ProjectSources sources;
+  private FileSnapshot sources;
 
   /** The programs, whose settings tell their source from the products of their builds. */
-  private List<ProgramSettings> programs;
+  private volatile List<ProgramSettings> programs;
 
   /** Takes the first look at the files. {@link #findChange} takes the further ones. */
   public SaveWatcher(Supplier<Path> root, Optional<UserProgram> namedProgram) throws IOException {
@@ -56,33 +57,32 @@ public final class SaveWatcher {
     this.namedProgram = namedProgram;
     programs = readPrograms();
     sources = scan();
-    sources.files().forEach(file -> hashesByFile.put(file, sources.hashOf(file)));
+    sources.files().forEach(file -> hashesByFile.put(file, hashOf(file)));
   }
 
   /**
    * Starts a thread that passes one changed file of each save to a consumer, until the process
    * ends.
    */
-  public static void start(Changes changes, Consumer<Path> onSave) {
+  public static void start(ProjectChanges changes, Consumer<Path> onSave) {
     Tasks.newDaemon("files", () -> poll(changes, onSave)).start();
   }
 
   /** Takes the first look at the inputs of a Quarkus project. */
-  public static Changes ofBeans(Path root) throws IOException {
+  public static ProjectChanges ofBeans(Path root) throws IOException {
     AtomicReference<Fingerprint> latest = new AtomicReference<>(Fingerprint.ofRun(root));
     return () -> {
       Fingerprint now = Fingerprint.ofRun(root);
-      return now.findDifference(latest.getAndSet(now))
-          .map(file -> ProgramSettings.fromWorkingDirectory(root.resolve(file)).normalize());
+      return now.findDifference(latest.getAndSet(now)).map(file -> nameOf(root.resolve(file)));
     };
   }
 
-  private static void poll(Changes changes, Consumer<Path> onSave) {
+  private static void poll(ProjectChanges changes, Consumer<Path> onSave) {
     while (true) {
       long startNanos = System.nanoTime();
       try {
         changes.findChange().ifPresent(onSave);
-      } catch (IOException | UserError e) {
+      } catch (IOException | RuntimeException e) {
         Notice.printOnce("cannot watch the files: " + e.getMessage());
       }
       long pauseNanos = PAUSE_FACTOR * (System.nanoTime() - startNanos);
@@ -90,9 +90,9 @@ public final class SaveWatcher {
     }
   }
 
-  /** Returns a file that has changed since the last look, relative to the working directory. */
+  @Override
   public Optional<Path> findChange() throws IOException {
-    ProjectSources earlier = sources;
+    FileSnapshot earlier = sources;
     sources = scan();
     if (sources.touchedSince(earlier).stream().anyMatch(file -> file.endsWith(ProjectFile.NAME))) {
       programs = readPrograms();
@@ -100,21 +100,43 @@ public final class SaveWatcher {
     }
     Optional<Path> changed = Optional.empty();
     for (Path file : sources.touchedSince(earlier)) {
-      Optional<String> hash = sources.hashOf(file);
+      Optional<String> hash = hashOf(file);
       if (!hash.equals(hashesByFile.getOrDefault(file, Optional.empty()))) {
-        changed = Optional.of(ProgramSettings.fromWorkingDirectory(file).normalize());
+        changed = Optional.of(nameOf(file));
       }
       hashesByFile.put(file, hash);
     }
     return changed;
   }
 
-  private ProjectSources scan() throws IOException {
+  static Path nameOf(Path file) {
+    return ProgramSettings.fromWorkingDirectory(file).normalize();
+  }
+
+  /** Returns empty for a file that is missing or empty, or that a check writes. */
+  private Optional<String> hashOf(Path file) {
+    String text = sources.stamps().containsKey(file) ? FileSnapshot.readStart(file) : "";
+    return text.isEmpty() || text.contains(BANNER) || ProjectFile.isGenerated(text)
+        ? Optional.empty()
+        : Optional.of(sources.hashOf(file));
+  }
+
+  /** A program that Glomers compiles from Go or Rust does not depend on the products of tools. */
+  @Override
+  public FileSnapshot scanProducts() throws IOException {
+    boolean hasExecutable =
+        programs.stream()
+            .map(ProgramSettings::settings)
+            .anyMatch(keys -> keys.containsKey("bin") && !keys.containsKey("cargo"));
+    return hasExecutable ? ProjectFiles.products(root.get()) : FileSnapshot.EMPTY;
+  }
+
+  private FileSnapshot scan() throws IOException {
     try {
-      return ProjectSources.scan(root.get(), programs);
+      return ProjectFiles.sources(root.get(), programs);
     } catch (UserError programIsTooLarge) {
       // The check reports the mistake, and the save that repairs it must be seen.
-      return ProjectSources.scan(root.get(), List.of());
+      return ProjectFiles.sources(root.get(), List.of());
     }
   }
 

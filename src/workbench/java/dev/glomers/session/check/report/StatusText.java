@@ -9,7 +9,6 @@ import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
-import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.sweep.Verdict;
@@ -52,9 +51,6 @@ final class StatusText {
   }
 
   private static String describePass(PartStatus status, Passed pass) {
-    if (status.origin() != Origin.THIS_CHECK) {
-      return "an earlier check tested the same build of %s.".formatted(status.programName());
-    }
     String ran =
         "%s ran %s (%s)".formatted(status.programName(), where(pass.isSimulated()), pass.basis());
     return ran + pass.finding().map(finding -> ", but " + finding.summary()).orElse("") + ".";

@@ -10,7 +10,6 @@ import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.selection.CheckOutcome;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
-import dev.glomers.session.project.ProjectSources;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
@@ -76,7 +75,7 @@ public final class WatchLoop {
 
   /** Runs until the user quits. The status is 2 if the latest check has not finished by then. */
   public ExitStatus run(boolean rerunAtFirst) throws InterruptedException {
-    out.println(ProjectSources.WATCH_BANNER);
+    out.println(SaveWatcher.BANNER);
     startCheck(rerunAtFirst);
     while (!hasQuit) {
       actions.take().run();

@@ -1,20 +1,27 @@
 package dev.glomers.session.check.selection;
 
 import dev.glomers.part.Part;
+import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Assigns a program to each part, and says what earlier checks know about that program. The default
- * methods describe a program of the command line, about which nothing is remembered.
- */
+/** Assigns a program to each part. The default methods describe a program of the command line. */
 interface Assignment {
   Optional<ProgramSettings> programOf(Part part);
 
   /** Makes a further, slower search for the programs of the parts that have none. */
   default void searchMissing() throws IOException {}
+
+  /** Verifies the guess behind a part that has failed, which may give the part another program. */
+  default void verifyGuess(Part part) throws IOException {}
+
+  /** Returns the present inputs of a built program, if they are known. Any thread may ask. */
+  default Optional<Inputs> inputsOf(Part part, ProgramSettings program, NodesUnderTest nodes)
+      throws IOException {
+    return Optional.empty();
+  }
 
   /** Returns lines that show how to give an unsolved part another program of the project. */
   default List<String> describeOtherPrograms(Part part) {
@@ -25,27 +32,4 @@ interface Assignment {
   default List<String> adviceOnMissingProgram(Part part) {
     return List.of();
   }
-
-  /** Returns the last pass of a part, for display. */
-  default Optional<ResultOfBuild> findLastPass(Part part) {
-    return Optional.empty();
-  }
-
-  /** Returns whether the check accepts a part's last pass without building the program. */
-  default boolean maySkip(Part part) {
-    return false;
-  }
-
-  /** Returns whether the user has edited the program since it failed this part. */
-  default boolean isBeingWorkedOn(Part part) {
-    return false;
-  }
-
-  /** Returns the finder of the passes that the check accepts after a build. */
-  default BuildPipeline.PassFinder passes() {
-    return BuildPipeline.PassFinder.NONE;
-  }
-
-  /** Records a result for later checks. */
-  default void record(Part part, ResultOfBuild tested) throws IOException {}
 }

@@ -5,12 +5,15 @@ import dev.glomers.part.Solution;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.beans.Fingerprint;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.FileSnapshot;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.session.project.ProjectSources;
 import dev.glomers.simulation.injection.Injector;
 import dev.glomers.simulation.injection.resolution.InjectionException;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.ProjectClassLoader;
 import dev.glomers.support.index.StartMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.inject.Named;
@@ -24,9 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The beans that the configuration of a Quarkus project selects for its parts. */
-final class BeanAssignment extends RememberingAssignment {
+final class BeanAssignment implements Assignment {
   private final BeanProject project;
   private final Fingerprint sources;
   private final StartMode mode;
@@ -34,36 +38,28 @@ final class BeanAssignment extends RememberingAssignment {
   /** The source file of each challenge, relative to the project's root. */
   private final Map<String, Path> filesByBeanName = new HashMap<>();
 
-  /** A part that runs each of the programs that have been looked up. */
-  private final Map<ProgramSettings, Part> partsByProgram = new HashMap<>();
-
-  private final Map<ProgramSettings, String> hashes = new HashMap<>();
+  private final Map<String, String> hashesByPartName = new ConcurrentHashMap<>();
 
   /**
    * Creates the assignment of the classes that the calling thread sees.
    *
    * @param sources the project's files as they were before these classes were compiled
    */
-  BeanAssignment(
-      BeanProject project,
-      Fingerprint sources,
-      StartMode mode,
-      RememberedPasses passes,
-      List<Part> course) {
-    super(passes, course);
+  BeanAssignment(BeanProject project, Fingerprint sources, StartMode mode) {
     this.project = project;
     this.sources = sources;
     this.mode = mode;
     for (Class<?> type : ClassIndex.annotatedBy(Named.class)) {
-      Path file = sourceOf(type);
+      Path file = sourceOf(type.getName());
       if (Challenge.class.isAssignableFrom(type) && sources.hashes().containsKey(file)) {
         filesByBeanName.put(type.getAnnotation(Named.class).value(), file);
       }
     }
   }
 
-  private Path sourceOf(Class<?> type) {
-    String name = type.getNestHost().getName().replace('.', '/') + ".java";
+  /** Returns the file in which a class is declared by convention. */
+  private Path sourceOf(String className) {
+    String name = className.replaceFirst("[$].*", "").replace('.', '/') + ".java";
     return project.root().relativize(project.javaSources().resolve(name));
   }
 
@@ -74,12 +70,10 @@ final class BeanAssignment extends RememberingAssignment {
       return Optional.empty();
     }
     Path file = filesByBeanName.get(part.challenge());
-    if (file == null) {
-      return Optional.of(ProgramSettings.ofJavaSolution(project.root()));
-    }
-    ProgramSettings program = ProgramSettings.ofBean(project.root(), project.root().resolve(file));
-    partsByProgram.put(program, part);
-    return Optional.of(program);
+    return Optional.of(
+        file == null
+            ? ProgramSettings.ofJavaSolution(project.root())
+            : ProgramSettings.ofBean(project.root(), project.root().resolve(file)));
   }
 
   @Override
@@ -88,30 +82,37 @@ final class BeanAssignment extends RememberingAssignment {
         "Select a bean for it in application.properties: %" + part + ".glomers.challenge=<name>");
   }
 
+  /** After a save during the check, it is unknown which version of the source was compiled. */
   @Override
-  String sourcesHash(ProgramSettings program) {
-    return hashes.computeIfAbsent(program, this::computeHash);
+  public Optional<Inputs> inputsOf(Part part, ProgramSettings program, NodesUnderTest nodes)
+      throws IOException {
+    if (!Fingerprint.ofRun(project.root()).equals(sources)) {
+      return Optional.empty();
+    }
+    String hash =
+        hashesByPartName.computeIfAbsent(
+            part.name(), unused -> sources.hashWithout(unreachableChallenges(part)));
+    return Optional.of(Inputs.withEnvironment(hash, List.of()));
   }
 
-  /**
-   * Covers all inputs, except the files of challenges that the program neither injects nor names.
-   */
-  private String computeHash(ProgramSettings program) {
+  /** Returns the files of the challenges that a part neither injects nor names, even indirectly. */
+  private Set<Path> unreachableChallenges(Part part) {
     Set<Path> unused = new HashSet<>(filesByBeanName.values());
-    Part part = partsByProgram.get(program);
     try {
-      if (part == null) {
-        unused.clear();
-      } else {
-        Injector.beanClassesOf(part, mode).forEach(type -> unused.remove(sourceOf(type)));
-      }
+      Injector.beanClassesOf(part, mode).forEach(type -> unused.remove(sourceOf(type.getName())));
     } catch (UserError | InjectionException | ConfigurationException unknownBeans) {
-      unused.clear();
+      return Set.of();
+    }
+    // A class without a file of its own name may be declared in any of these files.
+    if (!(ApplicationClasses.loader() instanceof ProjectClassLoader loader)
+        || !loader.index().getKnownClasses().stream()
+            .allMatch(type -> sources.hashes().containsKey(sourceOf(type.name().toString())))) {
+      return Set.of();
     }
     Deque<Path> unread = new ArrayDeque<>(sources.hashes().keySet());
     unread.removeIf(file -> unused.contains(file) || !file.toString().endsWith(".java"));
     while (!unread.isEmpty()) {
-      String text = ProjectSources.readStart(project.root().resolve(unread.remove()));
+      String text = FileSnapshot.readStart(project.root().resolve(unread.remove()));
       for (Path file : List.copyOf(unused)) {
         if (text.contains(String.valueOf(file.getFileName()).replace(".java", ""))) {
           unused.remove(file);
@@ -119,11 +120,6 @@ final class BeanAssignment extends RememberingAssignment {
         }
       }
     }
-    return sources.hashWithout(unused);
-  }
-
-  @Override
-  boolean hasChanged(ProgramSettings program) throws IOException {
-    return !Fingerprint.ofRun(project.root()).equals(sources);
+    return unused;
   }
 }

@@ -4,6 +4,7 @@ import dev.glomers.guest.rust.RustModule;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.Passed;
@@ -24,13 +25,13 @@ import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 
 /**
  * Builds a program and tests it: in the simulator if that is possible, and otherwise as real
@@ -38,13 +39,9 @@ import java.util.Set;
  * program, and gives the result {@link Untested}. One thread at a time may use an instance.
  */
 final class BuildPipeline implements AutoCloseable {
-  /**
-   * Finds a remembered pass that makes the tests of a build unnecessary. It must be thread-safe.
-   */
-  interface PassFinder {
-    PassFinder NONE = (part, buildHash) -> Optional.empty();
-
-    Optional<ResultOfBuild> findPassOfBuild(Part part, String buildHash);
+  /** Gives the result of a part's built nodes. It must be thread-safe. */
+  interface Judge {
+    ResultOfBuild judge(NodesUnderTest nodes) throws IOException;
   }
 
   /** Receives what the user should see before a part has its result. */
@@ -60,28 +57,21 @@ final class BuildPipeline implements AutoCloseable {
     T run() throws IOException;
   }
 
-  private final TestSpec spec;
   private final Builds builds;
   private final PartTester tester;
   private final Listener listener;
   private final Lookahead<ResultOfBuild> lookahead = new Lookahead<>();
   private final Set<String> reportedObstacles = new HashSet<>();
 
-  /**
-   * Creates the pipeline of one check.
-   *
-   * @param spec holds the properties of the command line
-   */
-  BuildPipeline(TestSpec spec, Builder builder, PartTester tester, Listener listener) {
-    this.spec = spec;
+  BuildPipeline(Builder builder, PartTester tester, Listener listener) {
     this.tester = tester;
     this.listener = listener;
     builds = new Builds(builder);
   }
 
-  ResultOfBuild test(Part part, ProgramSettings settings, PassFinder passes) {
+  ResultOfBuild test(Part part, ProgramSettings settings, Judge judge) {
     try {
-      return buildAndTest(part, settings, passes);
+      return buildAndTest(part, settings, judge);
     } catch (MisnamedProgram e) {
       return new ResultOfBuild(
           SettingsCorrection.of(e, settings), Origin.THIS_CHECK, Optional.empty());
@@ -99,7 +89,7 @@ final class BuildPipeline implements AutoCloseable {
         new Untested(reason, buildOutput), Origin.THIS_CHECK, Optional.empty());
   }
 
-  private ResultOfBuild buildAndTest(Part part, ProgramSettings settings, PassFinder passes)
+  private ResultOfBuild buildAndTest(Part part, ProgramSettings settings, Judge judge)
       throws IOException {
     if (!settings.buildCommand().isEmpty()) {
       lookahead.cancel();
@@ -108,12 +98,11 @@ final class BuildPipeline implements AutoCloseable {
     settings.requireFiles();
     Optional<UserProgram> program = settings.program();
     Attempt<ResultOfBuild> simulated =
-        () -> lookahead.await(part, () -> simulate(part, program, passes));
+        () -> Tasks.await(lookahead.start(part, settings, () -> simulate(part, program, judge)));
     if (program.isEmpty()) {
-      return testBeans(part, simulated, passes);
+      return testBeans(part, simulated, judge);
     }
-    Attempt<ResultOfBuild> real =
-        () -> runTests(part, program, builds.forProcesses(program.get()), passes);
+    Attempt<ResultOfBuild> real = () -> judge.judge(builds.forProcesses(program.get()));
     ResultOfBuild tested = preferSimulator(program.get(), simulated, real);
     if (tested.result() instanceof Failed failed && failed.doubt() != PlatformDoubt.NONE) {
       return confirmNatively(part, failed, real).orElse(tested);
@@ -122,7 +111,7 @@ final class BuildPipeline implements AutoCloseable {
   }
 
   /** Tests a Java challenge, as real processes if it does something that the simulator cannot. */
-  private ResultOfBuild testBeans(Part part, Attempt<ResultOfBuild> simulated, PassFinder passes)
+  private ResultOfBuild testBeans(Part part, Attempt<ResultOfBuild> simulated, Judge judge)
       throws IOException {
     String limit;
     try {
@@ -139,7 +128,7 @@ final class BuildPipeline implements AutoCloseable {
         "using real processes, which are slower and allow no search, replay or source lines, because "
             + limit);
     lookahead.cancel();
-    return runTests(part, Optional.empty(), builds.beansForProcesses(part), passes);
+    return judge.judge(builds.beansForProcesses(part));
   }
 
   /**
@@ -169,7 +158,7 @@ final class BuildPipeline implements AutoCloseable {
           new ResultOfBuild(
               pass.withWeakness(failure.withSummary(summary)),
               confirmation.origin(),
-              confirmation.buildHash()));
+              confirmation.hash()));
     }
     listener.notice(
         "using real processes for %s, because the native build does not have the simulated anomaly (%s). %s"
@@ -178,18 +167,18 @@ final class BuildPipeline implements AutoCloseable {
   }
 
   /** Starts to simulate a part that the check will probably reach, if that needs no command. */
-  void lookAhead(Part part, ProgramSettings settings, PassFinder passes) {
+  void lookAhead(Part part, ProgramSettings settings, Judge judge) {
     Optional<UserProgram> program = settings.program();
     if (settings.buildCommand().isEmpty()
         && program.stream().allMatch(BuildPipeline::maySimulate)) {
-      lookahead.start(part, () -> simulate(part, program, passes));
+      Future<?> unused = lookahead.start(part, settings, () -> simulate(part, program, judge));
     }
   }
 
-  private ResultOfBuild simulate(Part part, Optional<UserProgram> program, PassFinder passes)
+  private ResultOfBuild simulate(Part part, Optional<UserProgram> program, Judge judge)
       throws IOException {
     if (program.isPresent()) {
-      return runTests(part, program, builds.forSimulator(program.get()), passes);
+      return judge.judge(builds.forSimulator(program.get()));
     }
     SimulatedBeans beans = new SimulatedBeans();
     // Even a pass would say little about beans that the simulator runs differently.
@@ -197,39 +186,19 @@ final class BuildPipeline implements AutoCloseable {
     if (!limits.isEmpty()) {
       throw new CannotSimulateException(limits.get(0));
     }
-    return runTests(part, program, beans, passes);
-  }
-
-  private ResultOfBuild runTests(
-      Part part, Optional<UserProgram> program, NodesUnderTest nodes, PassFinder passes)
-      throws IOException {
-    List<String> arguments = program.map(UserProgram::arguments).orElse(List.of());
-    Optional<String> buildHash = nodes.buildHash().map(hash -> hash + ShellWords.join(arguments));
-    Optional<ResultOfBuild> remembered =
-        buildHash.flatMap(hash -> passes.findPassOfBuild(part, hash));
-    if (remembered.isPresent()) {
-      return remembered.get();
-    }
-    TestSpec ofPart = spec.but().part(part.name()).program(program.orElse(null)).build();
-    return new ResultOfBuild(tester.test(ofPart, part, nodes), Origin.THIS_CHECK, buildHash);
+    return judge.judge(beans);
   }
 
   /**
-   * Returns those of some parts whose requests a program answers.
+   * Finds out how a program reacts to the requests of some parts.
    *
    * @throws UserError if the program cannot be built or run
    */
-  List<Part> probe(UserProgram program, List<Part> parts) throws IOException {
+  Reactions probe(UserProgram program, List<Part> parts) throws IOException {
     return preferSimulator(
         program,
         () -> tester.probe(builds.forSimulator(program), parts),
         () -> tester.probe(builds.forProcesses(program), parts));
-  }
-
-  /** Builds a program, and throws a {@link UserError} unless it can be started. */
-  void requireRunnable(UserProgram program) throws IOException {
-    preferSimulator(
-        program, () -> builds.forSimulator(program), () -> builds.forProcesses(program));
   }
 
   private static boolean maySimulate(UserProgram program) {

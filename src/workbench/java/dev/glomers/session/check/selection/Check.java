@@ -3,17 +3,20 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.beans.Fingerprint;
+import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
+import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
-import dev.glomers.spec.UserProgram;
-import dev.glomers.spec.WhoseNodes;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.index.StartMode;
+import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the parts: the core of {@code glomers check}. It decides which parts to test and in
@@ -34,24 +37,39 @@ import java.util.stream.Stream;
 public final class Check {
   /** Receives what the user should see before the check has ended. */
   public interface Listener extends BuildPipeline.Listener {
-    /** Receives each part that the check has built, as soon as the part has its result. */
+    /** Receives each part that the check has tested, as soon as the part has its result. */
     void finished(PartStatus status);
+
+    /** Receives the unsolved part in progress, if the check has to test earlier parts again. */
+    default void beforeRetest(CheckResult partInProgress) {}
   }
 
   private final CheckRequest request;
   private final BuildPipeline pipeline;
   private final Assignment assignment;
+  private final RememberedPasses passes;
+  private final PartTester tester;
   private final Listener listener;
 
-  /** The statuses of the parts that this check has built, by the names of the parts. */
-  private final Map<String, PartStatus> built = new HashMap<>();
+  /** The statuses of the parts that this check has reached, by the names of the parts. */
+  private final Map<String, PartStatus> reached = new HashMap<>();
+
+  /** The unsolved part in progress, until the listener has received it. */
+  private final AtomicReference<@Nullable CheckResult> unannounced = new AtomicReference<>();
 
   private Check(
-      CheckRequest request, BuildPipeline pipeline, Assignment assignment, Listener listener) {
+      CheckRequest request,
+      Path root,
+      BuildPipeline pipeline,
+      Assignment assignment,
+      PartTester tester,
+      Listener listener) {
     this.request = request;
     this.pipeline = pipeline;
     this.assignment = assignment;
+    this.tester = tester;
     this.listener = listener;
+    passes = new RememberedPasses(CacheDirectory.ofProject(root), request.usesProject());
   }
 
   /**
@@ -64,16 +82,20 @@ public final class Check {
   public static CheckResult run(
       CheckRequest request, Path directory, Builder builder, PartTester tester, Listener listener)
       throws IOException {
-    try (BuildPipeline pipeline = new BuildPipeline(request.spec(), builder, tester, listener)) {
+    try (BuildPipeline pipeline = new BuildPipeline(builder, tester, listener)) {
       if (request.usesProject()) {
-        Assignment assignment =
-            openProject(request, ProjectFile.findRoot(directory), pipeline, listener);
-        return new Check(request, pipeline, assignment, listener).checkParts(request.parts());
+        Path root = ProjectFile.findRoot(directory);
+        ProjectAssignment project =
+            new ProjectAssignment(root, pipeline, request, listener::notice);
+        CheckResult result =
+            new Check(request, root, pipeline, project, tester, listener)
+                .checkParts(request.parts());
+        project.saveGuesses();
+        return result;
       }
       ProgramSettings named = request.namedSettings(directory);
-      Assignment sameForAllParts = part -> Optional.of(named);
-      return new Check(request, pipeline, sameForAllParts, listener)
-          .checkParts(selectAnsweredParts(request, pipeline, listener));
+      return new Check(request, directory, pipeline, part -> Optional.of(named), tester, listener)
+          .checkParts(request.partsOfNamedNodes(pipeline, listener::notice));
     }
   }
 
@@ -93,61 +115,33 @@ public final class Check {
     Path root = project.root();
     Assignment namedSolution = part -> Optional.of(ProgramSettings.ofJavaSolution(root));
     Assignment assignment =
-        request.usesProject()
-            ? new BeanAssignment(project, sources, mode, passesOf(root, request), request.course())
-            : namedSolution;
-    try (BuildPipeline pipeline =
-        new BuildPipeline(request.spec(), new InstalledTools(mode), tester, listener)) {
-      return new Check(request, pipeline, assignment, listener).checkParts(request.parts());
+        request.usesProject() ? new BeanAssignment(project, sources, mode) : namedSolution;
+    try (BuildPipeline pipeline = new BuildPipeline(new InstalledTools(mode), tester, listener)) {
+      return new Check(request, root, pipeline, assignment, tester, listener)
+          .checkParts(request.parts());
     }
-  }
-
-  private static RememberedPasses passesOf(Path root, CheckRequest request) {
-    return new RememberedPasses(new ProgressStore(CacheDirectory.ofProject(root)), request.reuse());
-  }
-
-  private static Assignment openProject(
-      CheckRequest request, Path root, BuildPipeline pipeline, Listener listener)
-      throws IOException {
-    if (request.namedProgram().isPresent()) {
-      pipeline.requireRunnable(request.namedProgram().get()); // A typo must not end up in the file.
-    }
-    return new ProjectAssignment(
-        root, passesOf(root, request), pipeline, request, listener::notice);
   }
 
   /**
-   * A named program need not solve the whole course, so it takes only the challenges that it
-   * answers.
+   * Takes the parts in order. The part that failed last is tested ahead of its turn, so that the
+   * learner sees its failure at once, but its result counts only when its turn has come.
    */
-  private static List<Part> selectAnsweredParts(
-      CheckRequest request, BuildPipeline pipeline, Listener listener) throws IOException {
-    Optional<UserProgram> program = request.namedProgram();
-    if (program.isEmpty() || !request.coversCourse()) {
-      return request.parts();
-    }
-    List<Part> answered = pipeline.probe(program.get(), request.parts());
-    List<Part> selected = answered.isEmpty() ? request.parts().subList(0, 1) : answered;
-    String skipped =
-        request.parts().stream()
-            .filter(part -> !selected.contains(part))
-            .map(Course::numberOf)
-            .collect(Collectors.joining(", "));
-    if (!skipped.isEmpty()) {
-      listener.notice(
-          "%s answers no request of these parts, which are not tested: %s"
-              .formatted(program.get().name(), skipped));
-    }
-    return selected;
-  }
-
   private CheckResult checkParts(List<Part> parts) throws IOException {
-    List<Part> beforeFirstGap = parts.stream().takeWhile(this::hasProgram).toList();
-    testInOrder(beforeFirstGap);
-    // The search runs programs, so it waits until the learner needs a further program.
-    if (beforeFirstGap.size() < parts.size() && mayGoOn()) {
-      assignment.searchMissing();
-      testInOrder(parts.stream().skip(beforeFirstGap.size()).filter(this::hasProgram).toList());
+    Optional<PartStatus> ahead = request.reusesPasses() ? checkAhead(parts) : Optional.empty();
+    for (int i = 0; i < parts.size(); i++) {
+      Part part = parts.get(i);
+      boolean isTested = ahead.isPresent() && ahead.get().part().equals(part);
+      PartStatus status = isTested ? ahead.get() : check(part);
+      reached.put(part.name(), status);
+      if (stopsTheCheck(status)) {
+        break;
+      }
+      List<Part> later = parts.subList(i + 1, parts.size());
+      pipeline.keepOnly(
+          later.stream().flatMap(each -> assignment.programOf(each).stream()).toList());
+      if (willProbablyReachAllParts()) {
+        later.forEach(this::lookAhead);
+      }
     }
     List<Part> shown = new ArrayList<>(request.course());
     List<String> namesOfCourse = request.course().stream().map(Part::name).toList();
@@ -159,85 +153,119 @@ public final class Check {
         shown.stream().flatMap(part -> statusOf(part).stream()).toList());
   }
 
-  private void testInOrder(List<Part> parts) throws IOException {
-    List<Part> queue = new ArrayList<>(withWorkInProgressFirst(parts));
-    queue.removeIf(assignment::maySkip);
-    while (!queue.isEmpty() && mayGoOn()) {
-      Part part = queue.remove(0);
-      ResultOfBuild tested = pipeline.test(part, programOf(part), assignment.passes());
-      Tasks.throwIfCanceled();
-      assignment.record(part, tested);
-      PartStatus status = toStatus(part, tested);
-      built.put(part.name(), status);
-      listener.finished(status);
-      pipeline.keepOnly(queue.stream().map(this::programOf).toList());
-      if (willProbablyReachAllParts()) {
-        queue.forEach(later -> pipeline.lookAhead(later, programOf(later), assignment.passes()));
+  /** Checks the first part that has not passed, if the learner has begun that part. */
+  private Optional<PartStatus> checkAhead(List<Part> parts) throws IOException {
+    for (Part part : parts) {
+      Optional<Verdict> last = passes.findLastVerdict(part);
+      if (last.isEmpty() && assignment.programOf(part).isPresent()) {
+        break;
+      } else if (last.isPresent() && !last.get().allowsProgress()) {
+        PartStatus status = check(part);
+        if (stopsTheCheck(status)) {
+          List<Part> alone = List.of(part);
+          unannounced.set(new CheckResult(request.spec(), alone, alone, List.of(status)));
+        }
+        parts.subList(0, parts.indexOf(part)).forEach(this::lookAhead);
+        return Optional.of(status);
       }
     }
+    return Optional.empty();
+  }
+
+  private PartStatus check(Part part) throws IOException {
+    // The search runs programs, so it waits until the learner needs a further program.
+    if (assignment.programOf(part).isEmpty()) {
+      assignment.searchMissing();
+    }
+    Optional<ProgramSettings> program = assignment.programOf(part);
+    if (program.isEmpty() || isSuperseded(part, program.get())) {
+      return statusOf(part).orElseThrow();
+    }
+    ResultOfBuild tested = pipeline.test(part, program.get(), judgeOf(part, program.get()));
+    Tasks.throwIfCanceled();
+    if (tested.result() instanceof Failed) {
+      assignment.verifyGuess(part);
+      if (!assignment.programOf(part).equals(program)) {
+        return check(part);
+      }
+    }
+    PartStatus status = PartStatus.of(part, assignment, tested.result(), tested.origin());
+    if (status.isCurrent()) {
+      passes.record(part, program.get(), tested);
+      listener.finished(status);
+    }
+    return status;
+  }
+
+  /** Returns a judge that runs the tests of a part, unless the part's last pass still holds. */
+  private BuildPipeline.Judge judgeOf(Part part, ProgramSettings program) {
+    return nodes -> {
+      Optional<Inputs> inputs = assignment.inputsOf(part, program, nodes);
+      Optional<String> hash = inputs.map(known -> RememberedPasses.hashOf(part, known));
+      Optional<Passed> pass = hash.flatMap(known -> passes.findPass(part, program, known));
+      if (request.reusesPasses() && pass.isPresent()) {
+        return new ResultOfBuild(pass.get(), Origin.UNCHANGED, hash);
+      }
+      Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
+      TestSpec spec =
+          request.spec().but().part(part.name()).program(program.program().orElse(null)).build();
+      PartResult result = tester.test(spec, part, nodes);
+      // After a save during the tests, it is unknown which version they have tested.
+      boolean isStable = assignment.inputsOf(part, program, nodes).equals(inputs);
+      return new ResultOfBuild(result, Origin.THIS_CHECK, isStable ? hash : Optional.empty());
+    };
   }
 
   /**
-   * A learner who edits the first unsolved part need not wait for the parts that share its code.
+   * Returns whether a plain check accepts a part's last pass because the next part of the challenge
+   * has the same program. The learner changes that program for the next part, which may give up a
+   * property: 3e is slower than 3d allows.
    */
-  private List<Part> withWorkInProgressFirst(List<Part> parts) {
-    Stream<Part> inProgress =
-        parts.stream()
-            .filter(part -> assignment.findLastPass(part).isEmpty())
-            .limit(1)
-            .filter(assignment::isBeingWorkedOn);
-    return Stream.concat(inProgress, parts.stream()).distinct().toList();
+  private boolean isSuperseded(Part part, ProgramSettings program) {
+    return request.reusesPasses()
+        && passes.findLastPass(part, program).isPresent()
+        && request.course().stream()
+            .filter(each -> Course.challengeOf(each).equals(Course.challengeOf(part)))
+            .dropWhile(each -> !each.name().equals(part.name()))
+            .skip(1)
+            .findFirst()
+            .flatMap(assignment::programOf)
+            .filter(program::selectsSameAs)
+            .isPresent();
   }
 
-  private boolean mayGoOn() {
-    return request.goesOnAfterFailure() || built.values().stream().allMatch(PartStatus::isSolved);
+  private void lookAhead(Part part) {
+    Optional<ProgramSettings> program = assignment.programOf(part);
+    if (program.isPresent() && !isSuperseded(part, program.get())) {
+      pipeline.lookAhead(part, program.get(), judgeOf(part, program.get()));
+    }
+  }
+
+  /** A part without a program does not stop the check, because a learner may skip a challenge. */
+  private boolean stopsTheCheck(PartStatus status) {
+    return !request.goesOnAfterFailure()
+        && !status.isSolved()
+        && !(status.result() instanceof NoProgram);
   }
 
   /** A learner solves one part at a time, so only several new passes suggest a finished project. */
   private boolean willProbablyReachAllParts() {
-    long newResults =
-        built.values().stream().filter(status -> status.origin() == Origin.THIS_CHECK).count();
-    return request.goesOnAfterFailure() || (mayGoOn() && newResults > 1);
+    long newPasses =
+        reached.values().stream().filter(status -> status.isCurrent() && status.isSolved()).count();
+    return request.goesOnAfterFailure() || newPasses > 1;
   }
 
+  /** Returns the status of a part that the check has reached, or else the part's last pass. */
   private Optional<PartStatus> statusOf(Part part) {
-    if (!hasProgram(part)) {
-      return Optional.of(
-          new PartStatus(
-              part,
-              "",
-              /* isBean= */ false,
-              new NoProgram(assignment.adviceOnMissingProgram(part)),
-              Origin.THIS_CHECK,
-              assignment.describeOtherPrograms(part)));
+    Optional<ProgramSettings> program = assignment.programOf(part);
+    if (reached.containsKey(part.name())) {
+      return Optional.of(reached.get(part.name()));
+    } else if (program.isEmpty()) {
+      NoProgram result = new NoProgram(assignment.adviceOnMissingProgram(part));
+      return Optional.of(PartStatus.of(part, assignment, result, Origin.THIS_CHECK));
     }
-    return Optional.ofNullable(built.get(part.name()))
-        .or(() -> assignment.findLastPass(part).map(pass -> toStatus(part, pass)));
-  }
-
-  private PartStatus toStatus(Part part, ResultOfBuild tested) {
-    ProgramSettings settings = programOf(part);
-    String name =
-        settings
-            .source()
-            .map(Path::toString)
-            .orElseGet(() -> WhoseNodes.nameOf(part, settings.program()));
-    return new PartStatus(
-        part,
-        name,
-        settings.program().isEmpty(),
-        tested.result(),
-        tested.origin(),
-        tested.result().verdict().allowsProgress()
-            ? List.of()
-            : assignment.describeOtherPrograms(part));
-  }
-
-  private boolean hasProgram(Part part) {
-    return assignment.programOf(part).isPresent();
-  }
-
-  private ProgramSettings programOf(Part part) {
-    return assignment.programOf(part).orElseThrow();
+    return passes
+        .findLastPass(part, program.get())
+        .map(pass -> PartStatus.of(part, assignment, pass, Origin.EARLIER_VERSION));
   }
 }

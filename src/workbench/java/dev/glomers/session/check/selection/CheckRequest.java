@@ -3,17 +3,19 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
+import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What the command line asks of a check.
@@ -23,42 +25,20 @@ import java.util.Optional;
  * @param parts the parts to check, in the order of the course
  * @param namesParts false for a plain {@code glomers check}, which looks for the first unsolved
  *     part
- * @param usesProject whether to check a project, instead of the nodes that the command line names
  * @param rerun whether to use no result of an earlier check
  */
 public record CheckRequest(
-    TestSpec spec,
-    List<Part> course,
-    List<Part> parts,
-    boolean namesParts,
-    boolean usesProject,
-    boolean rerun) {
-  /** The passes of earlier checks that a check accepts instead of running the tests. */
-  enum Reuse {
-    /** Every pass that probably still holds, so that a learner does not wait for solved parts. */
-    PROBABLE,
-
-    /** Only a pass that a new run would repeat exactly. */
-    PROVEN,
-
-    NONE
-  }
-
+    TestSpec spec, List<Part> course, List<Part> parts, boolean namesParts, boolean rerun) {
   /**
-   * Looks up the parts that a spec selects, for a command that runs in a directory.
+   * Looks up the parts that a spec selects.
    *
    * @throws dev.glomers.support.error.UserError if the part or the solution does not exist
    */
-  public static CheckRequest of(TestSpec spec, boolean namesParts, boolean rerun, Path directory) {
+  public static CheckRequest of(TestSpec spec, boolean namesParts, boolean rerun) {
     List<Part> course = selectCourse(spec);
     List<Part> parts =
         spec.part().equals(PartSelector.ALL) ? course : PartSelector.selectPartsOrChallenge(spec);
-    // A named program begins a project if the directory has none, and if no part is named.
-    boolean beginsProject = !namesParts && !ProjectFile.existsIn(ProjectFile.findRoot(directory));
-    boolean usesProject =
-        !spec.properties().containsKey(Solution.PROPERTY)
-            && (spec.program() == null || beginsProject);
-    return new CheckRequest(spec, course, parts, namesParts, usesProject, rerun);
+    return new CheckRequest(spec, course, parts, namesParts, rerun);
   }
 
   /**
@@ -83,7 +63,7 @@ public record CheckRequest(
         !parts.isEmpty(),
         "the project has no part: select a bean in application.properties, as in"
             + " %1-echo.glomers.challenge=my-echo");
-    return new CheckRequest(spec, course, parts, namesParts, !namesSolution, rerun);
+    return new CheckRequest(spec, course, parts, namesParts, rerun);
   }
 
   private static List<Part> selectCourse(TestSpec spec) {
@@ -93,25 +73,51 @@ public record CheckRequest(
   }
 
   public CheckRequest withRerun(boolean value) {
-    return new CheckRequest(spec, course, parts, namesParts, usesProject, value);
+    return new CheckRequest(spec, course, parts, namesParts, value);
   }
 
-  Reuse reuse() {
-    if (rerun) {
-      return Reuse.NONE;
-    } else if (!namesParts) {
-      return Reuse.PROBABLE;
-    }
-    // The user of a single part wants its explanation, which is not remembered.
-    return parts.size() == 1 ? Reuse.NONE : Reuse.PROVEN;
+  /** Returns whether to check a project, instead of the nodes that the command line names. */
+  public boolean usesProject() {
+    return spec.program() == null && !spec.properties().containsKey(Solution.PROPERTY);
   }
 
-  boolean coversCourse() {
+  /** Only a plain check takes a pass from an earlier check instead of running the tests. */
+  boolean reusesPasses() {
+    return !namesParts && !rerun;
+  }
+
+  private boolean coversCourse() {
     return spec.part().equals(PartSelector.ALL);
   }
 
   boolean goesOnAfterFailure() {
     return namesParts && coversCourse();
+  }
+
+  /**
+   * A named program need not solve the whole course, so a check leaves out the challenges that it
+   * ignores or refuses. The challenges on which it crashes come after those that it answers.
+   */
+  List<Part> partsOfNamedNodes(BuildPipeline pipeline, Consumer<String> notices)
+      throws IOException {
+    UserProgram program = spec.program();
+    if (program == null || !coversCourse()) {
+      return parts;
+    }
+    Reactions reactions = pipeline.probe(program, parts);
+    List<Part> selected = new ArrayList<>(reactions.answered());
+    selected.addAll(reactions.crashed());
+    if (selected.isEmpty()) {
+      selected.add(parts.get(0));
+    }
+    List<String> skipped =
+        parts.stream().filter(part -> !selected.contains(part)).map(Course::numberOf).toList();
+    if (!skipped.isEmpty()) {
+      notices.accept(
+          "%s answers no request of these parts, which are not tested: %s"
+              .formatted(program.name(), String.join(", ", skipped)));
+    }
+    return selected;
   }
 
   public Optional<UserProgram> namedProgram() {

@@ -1,8 +1,8 @@
 package dev.glomers.session.check.selection;
 
 import dev.glomers.part.Part;
+import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.support.concurrent.Tasks;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +25,10 @@ final class Lookahead<T> {
   /** A Java node in an endless loop never notices that it has been canceled. */
   private static final Duration MAX_WAIT_AFTER_CANCEL = Duration.ofSeconds(2);
 
-  private final Map<Part, Future<T>> results = new HashMap<>();
+  /** A check may give a part another program, which needs a simulation of its own. */
+  private record Key(Part part, ProgramSettings program) {}
+
+  private final Map<Key, Future<T>> results = new HashMap<>();
   private ExecutorService threads = newThreads();
 
   private static ExecutorService newThreads() {
@@ -33,14 +36,9 @@ final class Lookahead<T> {
     return Executors.newFixedThreadPool(count, task -> Tasks.newDaemon("simulation", task));
   }
 
-  /** Queues the simulation of a part, unless the part has been queued already. */
-  void start(Part part, Callable<T> simulation) {
-    results.computeIfAbsent(part, unused -> threads.submit(simulation));
-  }
-
-  /** Does the same as {@link #start}, and waits for the result. */
-  T await(Part part, Callable<T> simulation) throws IOException {
-    return Tasks.await(results.computeIfAbsent(part, unused -> threads.submit(simulation)));
+  /** Queues the simulation of a part unless it has been queued already, and returns its result. */
+  Future<T> start(Part part, ProgramSettings program, Callable<T> simulation) {
+    return results.computeIfAbsent(new Key(part, program), unused -> threads.submit(simulation));
   }
 
   /**

@@ -2,7 +2,12 @@ package dev.glomers.session.check.selection;
 
 import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.spec.WhoseNodes;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A part's result, and how much that result says about the project as it is now.
@@ -22,19 +27,30 @@ public record PartStatus(
   public enum Origin {
     THIS_CHECK,
 
-    /** An earlier check has simulated the very same module, so a new run would be identical. */
-    SAME_MODULE,
+    /** An earlier check has tested the program, and nothing that it depends on has changed. */
+    UNCHANGED,
 
-    /** An earlier check has tested a program that seems to be unchanged. */
-    SIMILAR_PROGRAM,
-
-    /** An earlier check has tested an earlier version of the program, or used another Glomers. */
+    /** An earlier check has tested the program, which may have changed since. */
     EARLIER_VERSION
   }
 
-  /** Returns whether the result certainly belongs to today's program. */
+  static PartStatus of(Part part, Assignment assignment, PartResult result, Origin origin) {
+    Optional<ProgramSettings> settings = assignment.programOf(part);
+    Optional<UserProgram> program = settings.flatMap(ProgramSettings::program);
+    String name =
+        settings
+            .flatMap(ProgramSettings::source)
+            .map(Path::toString)
+            .orElseGet(() -> settings.isEmpty() ? "" : WhoseNodes.nameOf(part, program));
+    List<String> others =
+        result.verdict().allowsProgress() ? List.of() : assignment.describeOtherPrograms(part);
+    return new PartStatus(
+        part, name, settings.isPresent() && program.isEmpty(), result, origin, others);
+  }
+
+  /** Returns whether this check has run the part's tests. */
   public boolean isCurrent() {
-    return origin == Origin.THIS_CHECK || origin == Origin.SAME_MODULE;
+    return origin == Origin.THIS_CHECK;
   }
 
   boolean isSolved() {

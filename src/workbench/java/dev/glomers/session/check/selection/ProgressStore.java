@@ -10,6 +10,7 @@ import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.project.CacheDirectory;
+import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.TextFiles;
 import dev.glomers.sweep.Verdict;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Remembers which parts of a project have passed. Each part has its own file, so that two checks at
@@ -28,41 +30,52 @@ final class ProgressStore {
   /** The one file in which release 1b6999d kept all parts. It is read, but never written. */
   private static final String LEGACY_FILE = "results.json";
 
+  /** The hashes of older releases cannot be compared with ours, so their passes are outdated. */
+  private static final String LEGACY_HASH = "legacy";
+
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
 
   /**
-   * The last test of a part. Of a test that did not pass, only the verdict and the sources are
-   * kept.
+   * The last test of a part. Of a test that did not pass, only the verdict is kept.
    *
    * @param program the settings that selected the program; empty if the file does not say
-   * @param sourcesHash covers the program's source files, and the tests that it took
-   * @param buildHash covers the compiler's output and the tests; empty if nothing was compiled
+   * @param hash identifies the tested version of the program; empty if that is unknown
    */
   @RegisterForReflection(targets = {Entry.class, Figure.class, Verdict.class})
   record Entry(
       String program,
-      String sourcesHash,
-      String buildHash,
+      String hash,
       Verdict verdict,
       boolean isSimulated,
       Map<Figure, Double> figures,
       boolean isWeak,
       List<String> caveats) {
 
-    static Entry of(String program, String sourcesHash, String buildHash, PartResult result) {
+    static Entry of(ProgramSettings settings, String hash, PartResult result) {
+      String program = settings.describeValues();
       return result instanceof Passed pass
           ? new Entry(
               program,
-              sourcesHash,
-              buildHash,
+              hash,
               pass.verdict(),
               pass.isSimulated(),
               pass.figures().values(),
               pass.isWeak(),
               pass.caveats())
-          : new Entry(
-              program, sourcesHash, "", result.verdict(), false, Map.of(), false, List.of());
+          : new Entry(program, "", result.verdict(), false, Map.of(), false, List.of());
+    }
+
+    /** Returns whether the tested program had these settings. Older releases kept only some. */
+    boolean isOf(ProgramSettings settings) {
+      String today = settings.describeValues();
+      return hash.equals(LEGACY_HASH)
+          ? itemsOf(today).containsAll(itemsOf(program))
+          : program.equals(today);
+    }
+
+    private static List<String> itemsOf(String settings) {
+      return Stream.of(settings.split("[{}]|, ", -1)).filter(item -> !item.isEmpty()).toList();
     }
 
     Optional<Passed> pass() {
@@ -92,8 +105,9 @@ final class ProgressStore {
           Files.exists(directory.resolve(fileOf(part)))
               ? MAPPER.readTree(directory.resolve(fileOf(part)).toFile())
               : readLegacyEntry(part);
-      if (entry instanceof ObjectNode fields && !fields.has("program")) {
-        fields.put("program", "");
+      if (entry instanceof ObjectNode fields && !fields.has("hash")) {
+        fields.put("hash", LEGACY_HASH).put("program", fields.path("program").asText());
+        fields.remove(List.of("sourcesHash", "buildHash"));
       }
       return Optional.ofNullable(MAPPER.treeToValue(entry, Entry.class));
     } catch (IOException missingOrDamaged) {
@@ -101,12 +115,11 @@ final class ProgressStore {
     }
   }
 
-  /** The hashes of that release cannot be compared with ours, so its passes count as outdated. */
   private JsonNode readLegacyEntry(Part part) throws IOException {
     JsonNode all = MAPPER.readTree(directory.resolve(LEGACY_FILE).toFile());
     JsonNode result = all.path(part.name()).path("result");
     String verdict = result.path("verdict").asText();
-    ObjectNode entry = MAPPER.createObjectNode().put("sourcesHash", "").put("buildHash", "");
+    ObjectNode entry = MAPPER.createObjectNode();
     entry.put("verdict", verdict.replace("WEAK", "PASSED")).put("isWeak", verdict.equals("WEAK"));
     entry.put("isSimulated", result.path("isSimulated").asBoolean());
     entry.set("figures", result.get("figures"));

@@ -4,6 +4,8 @@ import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.FileSnapshot;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
@@ -11,10 +13,12 @@ import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.CommandPath;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,56 +26,51 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The programs that a project's {@code glomers.properties} names, or that a search finds. */
-final class ProjectAssignment extends RememberingAssignment {
+final class ProjectAssignment implements Assignment {
   private final Path root;
   private final BuildPipeline pipeline;
   private final CheckRequest request;
   private final Consumer<String> notices;
 
   /** The nodes that could not be built or started for their probe. */
-  private final List<UserProgram> brokenNodes = new ArrayList<>();
+  private final Set<UserProgram> brokenNodes = new LinkedHashSet<>();
 
-  private final List<UserProgram> probedNodes = new ArrayList<>();
-  private Project project;
+  private final Set<UserProgram> probedNodes = new LinkedHashSet<>();
+  private final Project project;
 
   ProjectAssignment(
-      Path root,
-      RememberedPasses passes,
-      BuildPipeline pipeline,
-      CheckRequest request,
-      Consumer<String> notices)
+      Path root, BuildPipeline pipeline, CheckRequest request, Consumer<String> notices)
       throws IOException {
-    super(passes, request.course());
     this.root = root;
     this.pipeline = pipeline;
     this.request = request;
-    Set<String> printed = new HashSet<>();
-    this.notices =
-        text -> {
-          if (printed.add(text)) {
-            notices.accept(text);
-          }
-        };
-    project =
-        new Project(
-            root, request.namedProgram(), /* mustProbe= */ false, this::probe, this.notices);
+    this.notices = notices;
+    project = new Project(root, Course.numberOf(request.parts().get(0)), this::probe, notices);
   }
 
   @Override
   public void searchMissing() throws IOException {
-    if (project.isConfigured()) {
-      project =
-          new Project(root, request.namedProgram(), /* mustProbe= */ true, this::probe, notices);
+    project.searchMissing();
+  }
+
+  @Override
+  public void verifyGuess(Part part) throws IOException {
+    if (project.programOf(part).isPresent()) {
+      project.verifyGuess(part, Course.challengeOf(part));
     }
   }
 
+  void saveGuesses() throws IOException {
+    project.saveGuesses();
+  }
+
   private Set<String> probe(UserProgram program, List<String> challenges) throws IOException {
-    List<Part> parts =
-        request.course().stream().filter(part -> challenges.contains(challengeOf(part))).toList();
+    List<Part> parts = new ArrayList<>(request.course());
+    parts.removeIf(part -> !challenges.contains(Course.challengeOf(part)));
     probedNodes.add(program);
     try {
-      return pipeline.probe(program, parts).stream()
-          .map(ProjectAssignment::challengeOf)
+      return pipeline.probe(program, parts).answered().stream()
+          .map(Course::challengeOf)
           .collect(Collectors.toSet());
     } catch (UserError e) {
       // One broken program must not hide the others.
@@ -102,7 +101,10 @@ final class ProjectAssignment extends RememberingAssignment {
     boolean hasNoProgram =
         request.course().stream().map(project::programOf).allMatch(Optional::isEmpty);
     return (hasNoProgram ? probedNodes : brokenNodes)
-        .stream().findFirst().map(node -> ProgramSettings.of(root, node));
+        .stream()
+            .filter(node -> !project.isInUse(node))
+            .findFirst()
+            .map(node -> ProgramSettings.of(root, node));
   }
 
   @Override
@@ -129,10 +131,10 @@ final class ProjectAssignment extends RememberingAssignment {
 
   /** A program for several challenges loses a part whose probe fails, perhaps because of a bug. */
   private List<String> describeCandidates(Part openPart) {
-    List<String> lines = new ArrayList<>(project.describeUnusedPrograms());
+    List<String> lines = new ArrayList<>(project.describeUnusedPrograms(Course.numberOf(openPart)));
     if (probedNodes.size() == 1) {
       lines.add("If your program should answer this part's requests, see why it does not:");
-      lines.addAll(commandThatTries(probedNodes.get(0), openPart));
+      lines.addAll(commandThatTries(probedNodes.iterator().next(), openPart));
     }
     return lines;
   }
@@ -152,13 +154,24 @@ final class ProjectAssignment extends RememberingAssignment {
     return sentences;
   }
 
+  /**
+   * A simulated module sees nothing but itself. Of a program that Glomers has not compiled, nothing
+   * says which files it reads, so all files of the project count.
+   */
   @Override
-  String sourcesHash(ProgramSettings program) {
-    return project.sourcesHash(program);
-  }
-
-  @Override
-  boolean hasChanged(ProgramSettings program) throws IOException {
-    return project.hasChanged(program);
+  public Optional<Inputs> inputsOf(Part part, ProgramSettings settings, NodesUnderTest nodes)
+      throws IOException {
+    String build = nodes.buildHash().orElse("");
+    if (nodes instanceof NodesUnderTest.Simulated) {
+      return Optional.of(new Inputs(build, FileSnapshot.EMPTY));
+    }
+    List<Path> paths = new ArrayList<>(settings.namedPaths());
+    if (build.isEmpty()) {
+      paths.add(root);
+      CommandPath.find(settings.program().orElseThrow().path()).ifPresent(paths::add);
+    } else {
+      paths.removeIf(Files::isDirectory);
+    }
+    return Optional.of(Inputs.withEnvironment(build, paths));
   }
 }

@@ -5,8 +5,8 @@ import dev.glomers.session.check.selection.PartStatus.Origin;
 import java.util.Optional;
 
 /**
- * A part's result, with the build of the program to which it belongs.
+ * A part's result, with the version of the program to which it belongs.
  *
- * @param buildHash covers the compiler's output and the program's arguments; empty if unknown
+ * @param hash the {@link RememberedPasses#hashOf hash} of that version; empty if it is unknown
  */
-record ResultOfBuild(PartResult result, Origin origin, Optional<String> buildHash) {}
+record ResultOfBuild(PartResult result, Origin origin, Optional<String> hash) {}
