@@ -9,10 +9,14 @@ import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.session.TestPool;
 import dev.glomers.session.TestRunner;
+import dev.glomers.support.concurrent.Tasks;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests the shrinker with buggy broadcast nodes on the virtual clock instead of real processes. */
 class ProcessShrinkerTest {
@@ -35,7 +39,7 @@ class ProcessShrinkerTest {
     Explanation explanation =
         Explainer.explain(originalBug.simulation(TEST), 1, Figures.NONE).orElseThrow();
     TestRunner nodes = (test, seed, trace) -> bugWhileShrinking.simulation(test).run(seed, trace);
-    return ProcessShrinker.shrink(nodes, TEST, 1, explanation, Duration.ofHours(1));
+    return ProcessShrinker.shrink(nodes, TEST, 1, explanation, Duration.ofHours(1)).failures();
   }
 
   @Test
@@ -47,6 +51,20 @@ class ProcessShrinkerTest {
     assertThat(shrunk.get(TestOption.NODES)).containsExactly("n0", "n1");
     assertThat(shrunk.get(TestOption.FAULTS)).containsExactly("partition 0");
     assertThat(shrunk.get(TestOption.OPERATIONS)).hasSize(1);
+  }
+
+  @Test
+  @Timeout(60)
+  void confirmationRunsThatOutlastTheDeadlineDoNotCount() throws Exception {
+    Explanation explanation =
+        Explainer.explain(BroadcastBug.NEVER_GOSSIPS.simulation(TEST), 1, Figures.NONE)
+            .orElseThrow();
+    TestRunner endless = (test, seed, trace) -> Tasks.await(new CompletableFuture<>());
+
+    try (TestPool pool = new TestPool()) {
+      ProcessShrinker shrinker = new ProcessShrinker(endless, TEST, explanation, pool);
+      assertThat(shrinker.confirm(TEST, 1, Duration.ZERO).runCount()).isZero();
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.glomers.session.process;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.guest.ProgramNode;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
@@ -68,6 +69,14 @@ final class ProcessShrinker {
   /** A run of a smaller test that failed in the same way as the original run. */
   record Reproduction(OfficialTest test, Run run, Explanation explanation) {}
 
+  /**
+   * The confirmation runs of the smallest test.
+   *
+   * @param failures the runs that failed; empty if no smaller test reproduced the failure
+   * @param runCount how many runs ended in time, at most {@link #CONFIRMATION_RUNS}
+   */
+  record Confirmation(List<Reproduction> failures, int runCount) {}
+
   private record Candidate(OfficialTest test, long seed) {}
 
   private final TestRunner program;
@@ -75,7 +84,7 @@ final class ProcessShrinker {
   private final Explanation originalExplanation;
   private final TestPool pool;
 
-  private ProcessShrinker(
+  ProcessShrinker(
       TestRunner program, OfficialTest original, Explanation originalExplanation, TestPool pool) {
     this.program = program;
     this.original = original;
@@ -83,13 +92,8 @@ final class ProcessShrinker {
     this.pool = pool;
   }
 
-  /**
-   * Searches for the smallest test that fails as an explanation describes.
-   *
-   * @return the confirmation runs of that test that failed, at most {@link #CONFIRMATION_RUNS};
-   *     empty if no smaller test reproduced the failure
-   */
-  static List<Reproduction> shrink(
+  /** Searches for the smallest test that fails as an explanation describes. */
+  static Confirmation shrink(
       TestRunner program, OfficialTest test, long seed, Explanation explanation, Duration budget)
       throws IOException {
     try (TestPool pool = new TestPool()) {
@@ -97,32 +101,54 @@ final class ProcessShrinker {
     }
   }
 
-  private List<Reproduction> search(long seed, Duration budget) throws IOException {
+  private Confirmation search(long seed, Duration budget) throws IOException {
     // The last quarter of the budget is reserved for the confirmation runs.
-    long deadlineNanos = System.nanoTime() + budget.toNanos() * 3 / 4;
+    long endNanos = System.nanoTime() + budget.toNanos();
+    long deadlineNanos = endNanos - budget.toNanos() / 4;
     Optional<Reproduction> smallest = Optional.empty();
     Optional<Reproduction> next = firstReproduction(initialCandidates(seed), deadlineNanos);
     while (next.isPresent()) {
       smallest = next;
       next = firstReproduction(reductionsOf(next.get()), deadlineNanos);
     }
-    return smallest.isEmpty() ? List.of() : confirm(smallest.get());
+    if (smallest.isEmpty()) {
+      return new Confirmation(List.of(), 0);
+    }
+    OfficialTest test =
+        smallest
+            .get()
+            .test
+            .but()
+            .with(TestOption.RECOVERY, original.get(TestOption.RECOVERY))
+            .build();
+    // A small budget must not waste the search, so there is always time for one run.
+    long timeoutNanos = Math.max(endNanos - System.nanoTime(), timeForOneRun(test).toNanos());
+    return confirm(test, smallest.get().run.seed(), Duration.ofNanos(timeoutNanos));
   }
 
-  /** Reruns the test with the original recovery time, and returns the runs that still fail. */
-  private List<Reproduction> confirm(Reproduction smallest) throws IOException {
-    OfficialTest test =
-        smallest.test.but().with(TestOption.RECOVERY, original.get(TestOption.RECOVERY)).build();
-    Candidate candidate = new Candidate(test, smallest.run.seed());
+  private static Duration timeForOneRun(OfficialTest test) {
+    return ProgramNode.MAELSTROM_INIT_TIMEOUT
+        .plusSeconds(test.timeLimit())
+        .plusSeconds((long) Math.ceil(test.get(TestOption.RECOVERY)));
+  }
+
+  /** Runs a test several times at once. A run that has not ended by the timeout does not count. */
+  Confirmation confirm(OfficialTest test, long seed, Duration timeout) throws IOException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    Candidate candidate = new Candidate(test, seed);
     List<Future<Optional<Reproduction>>> runs = new ArrayList<>();
     for (int i = 0; i < CONFIRMATION_RUNS; i++) {
       runs.add(pool.submit(test, listener -> runOnce(candidate, listener)));
     }
     List<Reproduction> reproductions = new ArrayList<>();
+    int runCount = 0;
     for (Future<Optional<Reproduction>> run : runs) {
-      Tasks.await(run).ifPresent(reproductions::add);
+      if (Tasks.awaitEnd(run, Duration.ofNanos(deadlineNanos - System.nanoTime()))) {
+        runCount++;
+        Tasks.await(run).ifPresent(reproductions::add);
+      }
     }
-    return reproductions;
+    return new Confirmation(reproductions, runCount);
   }
 
   /** Returns the small tests with which the search begins, roughly from smallest to largest. */

@@ -7,6 +7,7 @@ import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.session.TestRunner;
 import dev.glomers.session.nodes.RealProcesses;
+import dev.glomers.session.process.ProcessShrinker.Confirmation;
 import dev.glomers.session.process.ProcessShrinker.Reproduction;
 import dev.glomers.simulation.Run;
 import dev.glomers.spec.ReplayCommand;
@@ -49,13 +50,14 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
 
   /** Searches for a smaller test that fails in the same way, and returns the report on it. */
   Optional<FailureReport> shrink(Duration budget) throws IOException {
-    List<Reproduction> reproductions;
+    Confirmation confirmation;
     try (Progress progress = Progress.start(testCase.name())) {
       progress.show(
           "shrinking for about %d s (--shrink 0s skips this)".formatted(budget.toSeconds()));
-      reproductions =
+      confirmation =
           ProcessShrinker.shrink(program, testCase.test(), run.seed(), explanation, budget);
     }
+    List<Reproduction> reproductions = confirmation.failures();
     if (reproductions.isEmpty()) {
       return Optional.empty();
     }
@@ -66,7 +68,7 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
                 testCase.name(),
                 TestText.describeShrunk(shrunk.test(), shrunk.run(), run.operations()),
                 reproductions.size(),
-                ProcessShrinker.CONFIRMATION_RUNS);
+                confirmation.runCount());
     TestSpec spec =
         testCase
             .spec()
