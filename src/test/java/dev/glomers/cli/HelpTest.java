@@ -2,6 +2,7 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessLanguage;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.simulation.fault.Fault;
@@ -81,7 +82,8 @@ class HelpTest {
     String help = String.join(" ", help("test"));
     String note = help.replaceFirst(".*Only the simulator can inject the faults (.*?)\\..*", "$1");
     try (ProcessPlatform processes =
-        new ProcessPlatform(Path.of("unused"), List.of(), false, ProcessLanguage.NONE)) {
+        new ProcessPlatform(
+            Path.of("unused"), List.of(), NodeDirectories.PRIVATE, false, ProcessLanguage.NONE)) {
       assertThat(note.split(",\\s+|\\s+and\\s+"))
           .containsExactlyElementsOf(
               Fault.ids().stream().filter(name -> !processes.faults().contains(name)).toList());

@@ -1,5 +1,6 @@
 package dev.glomers.manual;
 
+import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessLanguage;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.part.OfficialTest;
@@ -32,7 +33,8 @@ final class ProcessExample {
     OfficialTest test = OfficialTest.of(workload).nodeCount(1).rate(100).timeLimit(60).build();
     List<String> arguments = List.of("-c", String.join("\n", script));
     try (ProcessPlatform platform =
-        new ProcessPlatform(Path.of("/bin/sh"), arguments, false, ProcessLanguage.NONE)) {
+        new ProcessPlatform(
+            Path.of("/bin/sh"), arguments, NodeDirectories.PRIVATE, false, ProcessLanguage.NONE)) {
       return Simulation.of(test, platform).run(1).anomalies().stream()
           .filter(anomaly -> !isEndOfExample(anomaly))
           .toList();

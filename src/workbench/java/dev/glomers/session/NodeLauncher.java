@@ -6,6 +6,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.PartSources;
 import dev.glomers.part.Parts;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.ShellWords;
@@ -31,9 +32,9 @@ public final class NodeLauncher {
   /**
    * Returns a launcher whose node has the configuration that the part has in this process. It is
    * the launcher from the build if the environment variables, which the node inherits, are enough
-   * to ensure that. Otherwise it is a temporary script.
+   * to ensure that. Otherwise it is a temporary script, which the scope owns.
    */
-  public static Path findOrCreate(Part part) {
+  public static Path findOrCreate(Part part, CleanupScope scope) {
     Installation installation = ApplicationClasses.installation();
     ConfigFiles files = Parts.find().files();
     List<String> options = new ArrayList<>();
@@ -59,7 +60,8 @@ public final class NodeLauncher {
             ? "cd " + ShellWords.quote(Path.of("").toAbsolutePath().toString()) + " || exit\n"
             : "";
     String words = ShellWords.join(command);
-    return writeTemporaryScript("#!/bin/sh\n" + changeDirectory + "exec " + words + " \"$@\"\n");
+    return writeTemporaryScript(
+        scope, "#!/bin/sh\n" + changeDirectory + "exec " + words + " \"$@\"\n");
   }
 
   /** Returns the properties that a new process would not find in a file or in its environment. */
@@ -75,11 +77,9 @@ public final class NodeLauncher {
     return properties;
   }
 
-  /** Writes a script that is deleted when this process exits. */
-  private static Path writeTemporaryScript(String text) {
+  private static Path writeTemporaryScript(CleanupScope scope, String text) {
     try {
-      Path script = Files.createTempFile("glomers-node-", ".sh");
-      script.toFile().deleteOnExit();
+      Path script = scope.newDirectory().resolve("node.sh");
       Files.writeString(script, text);
       return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.glomers.session;
 
 import dev.glomers.simulation.world.StallMonitor;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.Notice;
@@ -48,6 +49,7 @@ public final class StuckNodeGuard {
         .ifPresent(
             bug -> {
               Notice.print("in a simulated node, " + bug);
+              CleanupScope.closeAllBeforeHalt();
               Runtime.getRuntime().halt(ExitStatus.TEST_FAILED.code());
             });
   }

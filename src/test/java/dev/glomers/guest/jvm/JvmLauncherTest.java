@@ -21,13 +21,17 @@ class JvmLauncherTest {
   private static final String SOURCE =
       """
       public class Node { public static void main(String[] a) { Library.greet(); } }
-      class Library { static void greet() { System.out.println("the node runs"); } }
+      class Library {
+        static void greet() {
+          System.out.println("the node runs in " + System.getProperty("java.io.tmpdir"));
+        }
+      }
       """;
 
   @TempDir Path directory;
 
   @Test
-  void nodeStartsWithAPreviewLibraryAndWithTheUsersCollector() throws IOException {
+  void nodeStartsWithAPreviewLibraryAndWithTheUsersCollectorAndTmpdir() throws IOException {
     String java = System.getProperty("java.home") + "/bin/java";
     Path script =
         new JvmLauncher(java, directory.resolve("launcher"))
@@ -37,9 +41,28 @@ class JvmLauncherTest {
       ProcessBuilder node = new ProcessBuilder(script.toString()).redirectErrorStream(true);
       node.environment().keySet().removeAll(VARIABLES);
       node.environment().put(variable, "-XX:+UseG1GC");
+      node.environment().put("TMPDIR", directory.toString());
       assertThat(new String(node.start().getInputStream().readAllBytes(), UTF_8))
-          .contains("the node runs");
+          .contains("the node runs in " + directory);
     }
+  }
+
+  @Test
+  void earlierScriptKeepsWorkingWhileTheNextIsWritten() throws IOException {
+    Path launcher = directory.resolve("launcher");
+    List<Path> classes = List.of(Files.createDirectory(directory.resolve("classes")));
+    Path script = new JvmLauncher("true", launcher).write(classes, "Node", List.of());
+    String earlier = Files.readString(script);
+    // This stand-in for the JVM runs during the training, and sees what another node would see.
+    Path java =
+        Files.writeString(
+            directory.resolve("java"), "#!/bin/sh\ncp '%s' \"$0.saw\"\n".formatted(script));
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+
+    new JvmLauncher(java.toString(), launcher).write(classes, "Node", List.of());
+
+    assertThat(directory.resolve("java.saw")).hasContent(earlier);
+    assertThat(launcher.toFile().list()).containsExactlyInAnyOrder("node", "0.jar");
   }
 
   /** Marks the library by hand, because each JDK has different preview features. */

@@ -42,6 +42,7 @@ class ProcessesTest {
         new ProcessPlatform(
             EchoProgram.program(),
             EchoProgram.arguments(behavior),
+            NodeDirectories.PRIVATE,
             false,
             new GoExecutable(),
             switch (behavior) {
@@ -232,7 +233,8 @@ class ProcessesTest {
   void fileThatIsNotExecutableFailsWithItsPath() throws IOException {
     Path program = Files.createFile(directory.resolve("program"));
     try (ProcessPlatform platform =
-        new ProcessPlatform(program, List.of(), false, ProcessLanguage.NONE)) {
+        new ProcessPlatform(
+            program, List.of(), NodeDirectories.PRIVATE, false, ProcessLanguage.NONE)) {
       Simulation simulation = Simulation.of(ECHO, platform);
       assertThatThrownBy(() -> simulation.run(1))
           .hasRootCauseInstanceOf(IOException.class)
@@ -245,7 +247,12 @@ class ProcessesTest {
   void clockAndDiskFaultsAreRejectedForRealProcesses(String fault) throws IOException {
     OfficialTest test = ECHO.but().nemesis(List.of(fault)).build();
     try (ProcessPlatform platform =
-        new ProcessPlatform(EchoProgram.program(), List.of(), false, ProcessLanguage.NONE)) {
+        new ProcessPlatform(
+            EchoProgram.program(),
+            List.of(),
+            NodeDirectories.PRIVATE,
+            false,
+            ProcessLanguage.NONE)) {
       assertThatThrownBy(() -> Simulation.of(test, platform))
           .hasMessageContaining(fault + " is none of");
     }

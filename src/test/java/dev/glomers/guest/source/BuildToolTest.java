@@ -3,8 +3,9 @@ package dev.glomers.guest.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.guest.NamedPipe;
 import dev.glomers.support.concurrent.Tasks;
-import java.nio.file.Files;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BuildToolTest {
   private static ProcessBuilder shell(String script) {
     return new ProcessBuilder("/bin/sh", "-c", script);
@@ -32,20 +33,26 @@ class BuildToolTest {
 
   @Test
   void interruptKillsAHungToolAndItsChild(@TempDir Path directory) throws Exception {
-    Path pipe = directory.resolve("pipe");
-    assertThat(BuildTool.run(new ProcessBuilder("mkfifo", pipe.toString()), "").succeeded())
-        .isTrue();
-    // A shell may open a redirection before it forks, so the child must open the pipe itself.
-    ProcessBuilder hung = shell("sh -c 'exec sleep 90 >pipe'; true").directory(directory.toFile());
+    NamedPipe pipe = NamedPipe.createIn(directory);
+    ProcessBuilder hung = shell(pipe.holderCommand() + "; true");
     FutureTask<BuildTool.Result> build = new FutureTask<>(() -> BuildTool.run(hung, ""));
     Thread thread = Tasks.newDaemon("build", build);
     thread.start();
 
-    // The pipe opens once the child runs, and ends once the child is dead.
-    try (var fromChild = Files.newInputStream(pipe)) {
+    try (InputStream fromChild = pipe.open()) {
       thread.interrupt();
       assertThat(fromChild.read()).isEqualTo(-1);
     }
     assertThatThrownBy(() -> Tasks.await(build)).isInstanceOf(CancellationException.class);
+  }
+
+  @Test
+  void toolThatExitsByItselfKeepsItsDaemon(@TempDir Path directory) throws Exception {
+    NamedPipe pipe = NamedPipe.createIn(directory);
+    BuildTool.run(shell("sh -c 'echo alive >pipe' &").directory(directory.toFile()), "");
+
+    try (InputStream fromDaemon = pipe.open()) {
+      assertThat(fromDaemon).hasContent("alive");
+    }
   }
 }

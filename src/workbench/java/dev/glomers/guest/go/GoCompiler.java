@@ -4,9 +4,9 @@ import dev.glomers.guest.go.edit.GoEdits;
 import dev.glomers.guest.source.BuildTool;
 import dev.glomers.guest.source.BuildTool.Result;
 import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.files.Directories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -50,8 +50,8 @@ public final class GoCompiler {
    * @throws UserError if Go is missing or the build fails
    */
   public static byte[] build(Path source) throws IOException {
-    Path output = Files.createTempFile("glomers-node", ".wasm");
-    try {
+    try (CleanupScope scope = CleanupScope.open()) {
+      Path output = scope.newDirectory().resolve("node.wasm");
       ProcessBuilder command = moduleCommand(source.toAbsolutePath(), output);
       Result build = run(command);
       if (build.stderr().contains(UNKNOWN_TARGET)) {
@@ -72,8 +72,6 @@ public final class GoCompiler {
         throw notMainPackage(source);
       }
       return module;
-    } finally {
-      Files.deleteIfExists(output);
     }
   }
 
@@ -103,8 +101,8 @@ public final class GoCompiler {
    * 1.26.3}. Returns empty if Go is missing.
    */
   public static Optional<String> findGoDirective() throws IOException {
-    Path directory = Files.createTempDirectory("glomers-go");
-    try {
+    try (CleanupScope scope = CleanupScope.open()) {
+      Path directory = scope.newDirectory();
       if (!run(new ProcessBuilder("go", "mod", "init", "node").directory(directory.toFile()))
           .succeeded()) {
         return Optional.empty();
@@ -114,8 +112,6 @@ public final class GoCompiler {
           .findFirst();
     } catch (UserError notInstalled) {
       return Optional.empty();
-    } finally {
-      Directories.deleteTree(directory);
     }
   }
 
@@ -132,8 +128,10 @@ public final class GoCompiler {
     command.addAll(flags);
     command.addAll(
         List.of("-o", output.toString(), isDirectory ? "." : "./" + source.getFileName()));
-    return new ProcessBuilder(command)
-        .directory((isDirectory ? source : source.resolveSibling(".")).toFile());
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // An interrupted build leaves its intermediate files, so they go to the output's directory.
+    builder.environment().put("GOTMPDIR", output.toAbsolutePath().resolveSibling("").toString());
+    return builder.directory((isDirectory ? source : source.resolveSibling(".")).toFile());
   }
 
   private static ProcessBuilder moduleCommand(Path source, Path output) {

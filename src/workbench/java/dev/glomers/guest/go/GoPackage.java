@@ -2,6 +2,7 @@ package dev.glomers.guest.go;
 
 import dev.glomers.guest.source.CompilableSource;
 import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,9 +49,8 @@ public record GoPackage(Path path) implements CompilableSource {
   }
 
   @Override
-  public Path buildExecutable() throws IOException {
-    Path executable = Files.createTempFile("glomers-node-", "");
-    executable.toFile().deleteOnExit();
+  public Path buildExecutable(CleanupScope scope) throws IOException {
+    Path executable = scope.newDirectory().resolve("glomers-node");
     GoCompiler.buildExecutable(path, executable);
     return executable;
   }

@@ -1,7 +1,7 @@
 package dev.glomers.guest.jvm;
 
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.files.Directories;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,13 @@ record JvmModule(JvmTool tool, Path directory) {
   /** The result of a build: the {@code java} command, and the class path at run time. */
   record Compiled(String java, List<Path> classPath) {}
 
-  private static final Pattern MAVEN_MODULE = Pattern.compile("<module>([^<]+)</module>");
+  /** Maven 4 calls a module a subproject. */
+  private static final Pattern MAVEN_MODULE = Pattern.compile("<(?:module|subproject)>([^<]+)</");
+
+  private static final Pattern MAVEN_4_MODEL =
+      Pattern.compile("(?:<modelVersion>\\s*|/POM/)4\\.[1-9]");
+  private static final Pattern POM_PACKAGING = Pattern.compile("<packaging>\\s*pom\\s*<");
+  private static final Pattern MODULE_LIST = Pattern.compile("<(?:modules|subprojects)\\b");
   private static final List<String> GRADLE_SETTINGS =
       List.of("settings.gradle", "settings.gradle.kts");
   private static final List<String> GRADLE_SCRIPTS = List.of("build.gradle", "build.gradle.kts");
@@ -86,12 +92,9 @@ record JvmModule(JvmTool tool, Path directory) {
 
   /** Compiles the module that has a source file, and the modules that it needs, without tests. */
   Compiled compile(Path source) throws IOException {
-    Path scratch = Files.createTempDirectory("glomers-jvm");
-    try {
-      Path output = Files.createFile(scratch.resolve("class-path"));
+    try (CleanupScope scope = CleanupScope.open()) {
+      Path output = Files.createFile(scope.newDirectory().resolve("class-path"));
       return tool == JvmTool.MAVEN ? compileWithMaven(output) : compileWithGradle(source, output);
-    } finally {
-      Directories.deleteTree(scratch);
     }
   }
 
@@ -121,28 +124,34 @@ record JvmModule(JvmTool tool, Path directory) {
   private Path findMavenRoot() throws IOException {
     Path root = directory;
     for (Path ancestor : ancestorsOf(directory.resolve("pom.xml"))) {
-      if (listModules(ancestor).contains(root.resolve("pom.xml"))) {
+      if (aggregates(ancestor, root)) {
         root = ancestor;
       }
     }
     return root;
   }
 
-  /** Returns the POMs of the modules that the POM in a directory names, if there is such a POM. */
-  private static List<Path> listModules(Path project) throws IOException {
+  /** Returns whether a directory has a POM that counts another directory among its modules. */
+  private static boolean aggregates(Path project, Path module) throws IOException {
     Path pom = project.resolve("pom.xml");
     if (!Files.isRegularFile(pom)) {
-      return List.of();
+      return false;
     }
     String text =
         new String(Files.readAllBytes(pom), StandardCharsets.UTF_8)
             .replaceAll("(?s)<!--.*?-->", "");
+    if (!MODULE_LIST.matcher(text).find()) {
+      // Without a list, Maven 4 takes each subdirectory that has a POM for a subproject.
+      return MAVEN_4_MODEL.matcher(text).find()
+          && POM_PACKAGING.matcher(text).find()
+          && project.equals(module.getParent());
+    }
     return MAVEN_MODULE
         .matcher(text)
         .results()
-        .map(module -> project.resolve(module.group(1).strip()).normalize())
+        .map(entry -> project.resolve(entry.group(1).strip()).normalize())
         .map(path -> Files.isDirectory(path) ? path.resolve("pom.xml") : path)
-        .toList();
+        .anyMatch(module.resolve("pom.xml")::equals);
   }
 
   private Compiled compileWithGradle(Path source, Path output) throws IOException {

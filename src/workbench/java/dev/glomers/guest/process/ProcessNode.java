@@ -70,7 +70,7 @@ final class ProcessNode extends ProgramNode {
     Incarnation previous = latest;
     Incarnation next =
         new Incarnation(
-            new ProcessTree(task -> startThread("signal", task)),
+            new ProcessTree(program.scope(), task -> startThread("signal", task)),
             new StdinWriter(),
             new StdoutReader(),
             new StderrReader(program.language()));
@@ -207,6 +207,7 @@ final class ProcessNode extends ProgramNode {
   protected void killProgram() {
     if (latest != null) {
       latest.process().kill();
+      latest.stdout().close();
     }
   }
 

@@ -9,11 +9,9 @@ import dev.glomers.simulation.network.RealClock;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.World;
-import dev.glomers.support.files.Directories;
-import java.io.File;
+import dev.glomers.support.cleanup.CleanupScope;
+import dev.glomers.support.concurrent.Tasks;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,11 +22,13 @@ import java.util.stream.Stream;
  * one run and must be closed afterwards.
  */
 public final class ProcessPlatform implements Platform, AutoCloseable {
-  private final List<String> command;
+  private static final Duration MAX_WAIT_FOR_EXIT = Duration.ofSeconds(5);
+
+  private final CleanupScope scope = CleanupScope.open();
+  private final ProcessBuilder command;
   private final ProcessLanguage language;
   private final boolean echoStderr;
   private final Duration initTimeout;
-  private final Path dataDirectory;
   private StderrFilter stderrFilter = StderrFilter.NONE;
 
   /**
@@ -38,24 +38,35 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
    * @param language reads the program's stacks, if the program is written in that language
    */
   public ProcessPlatform(
-      Path program, List<String> arguments, boolean echoStderr, ProcessLanguage language)
+      Path program,
+      List<String> arguments,
+      NodeDirectories directories,
+      boolean echoStderr,
+      ProcessLanguage language)
       throws IOException {
-    this(program, arguments, echoStderr, language, ProgramNode.MAELSTROM_INIT_TIMEOUT);
+    this(program, arguments, directories, echoStderr, language, ProgramNode.MAELSTROM_INIT_TIMEOUT);
   }
 
   ProcessPlatform(
       Path program,
       List<String> arguments,
+      NodeDirectories directories,
       boolean echoStderr,
       ProcessLanguage language,
       Duration initTimeout)
       throws IOException {
-    this.command =
+    List<String> words =
         Stream.concat(Stream.of(program.toAbsolutePath().toString()), arguments.stream()).toList();
+    this.command = UserEnvironment.restore(new ProcessBuilder(words));
     this.language = language;
     this.echoStderr = echoStderr;
     this.initTimeout = initTimeout;
-    this.dataDirectory = Files.createTempDirectory("glomers-test");
+    try {
+      directories.applyTo(command, scope);
+    } catch (IOException e) {
+      scope.close();
+      throw e;
+    }
   }
 
   /** Passes the stderr of all nodes through a filter. Call this method before the run starts. */
@@ -71,30 +82,18 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
   @Override
   public ServerNode node(String id, World world) {
     return new ProcessNode(
-        id, world, new NodeProgram(newBuilder(), language, echoStderr, stderrFilter, initTimeout));
+        id,
+        world,
+        new NodeProgram(command, scope, language, echoStderr, stderrFilter, initTimeout));
   }
 
-  /** Starts the program as for a node, sends it nothing, and returns whether it soon exits. */
+  /**
+   * Starts the program as for a node, sends it nothing, and returns whether it soon exits. The
+   * platform serves no run afterwards.
+   */
   public boolean exitsWithoutInput() throws IOException {
-    ProcessBuilder builder =
-        newBuilder().redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    ProcessTree tree = new ProcessTree(Runnable::run);
-    try {
-      tree.start(builder, process -> {});
-      tree.awaitExit();
-      return tree.exitStatus().isPresent();
-    } finally {
-      tree.kill();
-    }
-  }
-
-  private ProcessBuilder newBuilder() {
-    ProcessBuilder builder =
-        new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
-    UserEnvironment.restore(builder);
-    // If the program is one of our own nodes, it keeps its journal in this run's directory.
-    builder.environment().putIfAbsent("GLOMERS_DATA_DIR", dataDirectory.toString());
-    return builder;
+    command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    return Tasks.awaitEnd(scope.start(command).onExit(), MAX_WAIT_FOR_EXIT);
   }
 
   @Override
@@ -102,13 +101,9 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
     return Fault.idsFor(NodeKind.PROCESS);
   }
 
-  /** Deletes the run's data directory with everything that the nodes wrote there. */
+  /** Kills the processes that the nodes have left behind, and deletes the run's directories. */
   @Override
   public void close() {
-    try {
-      Directories.deleteTree(dataDirectory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    scope.close();
   }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.guest.process;
 
+import dev.glomers.support.cleanup.CleanupScope;
+import dev.glomers.support.cleanup.Processes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -8,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * An operating-system process with its descendants. A script or a build tool may have started the
@@ -18,12 +19,7 @@ import java.util.stream.Stream;
 final class ProcessTree {
   private static final long EXIT_TIMEOUT_SECONDS = 5;
 
-  /** Guards the two flags below, so that no process starts after the shutdown hook has run. */
-  private static final Object START_LOCK = new Object();
-
-  private static boolean shutdownHookAdded;
-  private static boolean shuttingDown;
-
+  private final CleanupScope scope;
   private final Executor background;
 
   /** Completes when the process has started, and is cancelled if the start has failed. */
@@ -32,7 +28,8 @@ final class ProcessTree {
   /** Completes when the latest signal has been sent. */
   private CompletableFuture<?> lastSignal = root;
 
-  ProcessTree(Executor background) {
+  ProcessTree(CleanupScope scope, Executor background) {
+    this.scope = scope;
     this.background = background;
   }
 
@@ -43,32 +40,12 @@ final class ProcessTree {
    */
   void start(ProcessBuilder command, Consumer<Process> connect) throws IOException {
     try {
-      Process started = startUnlessShuttingDown(command);
+      Process started = scope.start(command);
       connect.accept(started);
       root.complete(started);
     } catch (IOException e) {
       root.cancel(false);
       throw e;
-    }
-  }
-
-  private static Process startUnlessShuttingDown(ProcessBuilder command) throws IOException {
-    synchronized (START_LOCK) {
-      if (shuttingDown) {
-        throw new IOException("cannot start a node, because glomers is shutting down");
-      }
-      if (!shutdownHookAdded) {
-        shutdownHookAdded = true;
-        Runtime.getRuntime().addShutdownHook(new Thread(ProcessTree::killAllChildren));
-      }
-      return command.start();
-    }
-  }
-
-  private static void killAllChildren() {
-    synchronized (START_LOCK) {
-      shuttingDown = true;
-      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     }
   }
 
@@ -87,7 +64,7 @@ final class ProcessTree {
     lastSignal =
         lastSignal.handleAsync(
             (previous, failure) -> {
-              action.accept(withDescendants(root.join()));
+              action.accept(Processes.treeOf(root.join().toHandle()));
               return null;
             },
             background);
@@ -118,11 +95,7 @@ final class ProcessTree {
     if (root.isCancelled() || !root.isDone()) {
       return Duration.ZERO;
     }
-    return CpuTime.of(withDescendants(root.join()));
-  }
-
-  private static List<ProcessHandle> withDescendants(Process process) {
-    return Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
+    return CpuTime.of(Processes.treeOf(root.join().toHandle()));
   }
 
   /** Returns the exit status, or nothing if the process has not exited. */

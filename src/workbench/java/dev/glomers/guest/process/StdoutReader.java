@@ -13,20 +13,25 @@ import java.util.function.Consumer;
  */
 final class StdoutReader {
   private static final int BYTES_PER_PERMIT = 128 << 10;
+  private static final int PERMITS = 1000;
 
   /**
    * Each line that waits for the simulation's thread holds one permit, and one more for every
    * {@link #BYTES_PER_PERMIT} of its length.
    */
-  private final Semaphore backlogPermits = new Semaphore(1000);
+  private final Semaphore backlogPermits = new Semaphore(PERMITS);
 
   private final LineSplitter splitter = new LineSplitter();
+  private volatile boolean isClosed;
 
   /** Blocks until the pipe closes. */
   void readFrom(InputStream pipe, Executor simulationThread, Consumer<StdoutLine> onLine) {
     splitter.readToEnd(
         pipe,
         line -> {
+          if (isClosed) {
+            return;
+          }
           StdoutLine parsed = StdoutLine.of(line);
           int permits = 1 + line.text().length() / BYTES_PER_PERMIT;
           backlogPermits.acquireUninterruptibly(permits);
@@ -36,6 +41,15 @@ final class StdoutReader {
                 onLine.accept(parsed);
               });
         });
+  }
+
+  /**
+   * Discards all further lines. The reader then reaches the end of the pipe even if the
+   * simulation's thread never takes the waiting lines, as after the end of the run.
+   */
+  void close() {
+    isClosed = true;
+    backlogPermits.release(PERMITS);
   }
 
   String unterminatedLine() {

@@ -8,6 +8,7 @@ import dev.glomers.guest.source.BuildTool;
 import dev.glomers.guest.source.BuildTool.Result;
 import dev.glomers.guest.source.CompilableSource;
 import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Sha256;
@@ -137,7 +138,7 @@ public final class CargoProject implements CompilableSource {
   }
 
   @Override
-  public Path buildExecutable() throws IOException {
+  public Path buildExecutable(CleanupScope scope) throws IOException {
     Result build = build(Map.of());
     if (!build.succeeded()) {
       throw new BuildFailure("cargo build failed for " + binary.name(), build.stderr());
@@ -228,10 +229,12 @@ public final class CargoProject implements CompilableSource {
 
   /** Replaces the script atomically, because another shard of a sweep may be running it. */
   private Path writeWrapper() throws IOException {
-    Path script = Files.createTempFile(cacheDirectory(), "wrapper", "");
-    Files.writeString(script, readWrapper());
-    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-    return Files.move(script, script.resolveSibling(WRAPPER), StandardCopyOption.ATOMIC_MOVE);
+    try (CleanupScope scope = CleanupScope.open()) {
+      Path draft = scope.newDirectoryIn(cacheDirectory()).resolve(WRAPPER);
+      Files.writeString(draft, readWrapper());
+      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rwx------"));
+      return Files.move(draft, cacheDirectory().resolve(WRAPPER), StandardCopyOption.ATOMIC_MOVE);
+    }
   }
 
   /** Runs a command in the project, whose files may select a toolchain and configure Cargo. */

@@ -3,20 +3,24 @@ package dev.glomers.guest.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.guest.UserEnvironment;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Runs a compiler or another build tool, in the user's environment and without any input. An
- * interrupt of the calling thread kills the tool with all its child processes.
+ * interrupt of the calling thread ends the tool with all its child processes. A tool that exits by
+ * itself keeps its daemons, such as Gradle's, because they make the next build faster.
  */
 public final class BuildTool {
   /** A tool may color its output even in a file. */
   private static final String COLOR_CODE = "\\e\\[[\\d;]*m";
+
+  /** A process that a signal has ended has a higher status, such as 130 after Ctrl-C. */
+  private static final int MAX_OWN_EXIT_STATUS = 128;
 
   /** The exit status and the output of a finished tool. */
   public record Result(boolean succeeded, String stdout, String stderr) {}
@@ -31,22 +35,23 @@ public final class BuildTool {
    */
   public static Result run(ProcessBuilder command, String howToInstall) throws IOException {
     Tasks.throwIfCanceled();
-    // A pipe would stay open after the tool's end if the tool leaves a daemon behind.
-    Path stdout = Files.createTempFile("glomers-build", ".out");
-    Path stderr = Files.createTempFile("glomers-build", ".err");
-    try {
+    try (CleanupScope scope = CleanupScope.open()) {
+      // A pipe would stay open after the tool's end if the tool leaves a daemon behind.
+      Path directory = scope.newDirectory();
+      Path stdout = Files.createFile(directory.resolve("stdout"));
+      Path stderr = Files.createFile(directory.resolve("stderr"));
       command.redirectOutput(stdout.toFile()).redirectError(stderr.toFile());
-      int status = awaitExit(start(UserEnvironment.restore(command), howToInstall));
+      int status = awaitExit(start(scope, UserEnvironment.restore(command), howToInstall));
+      if (status <= MAX_OWN_EXIT_STATUS) {
+        scope.releaseProcesses();
+      }
       return new Result(status == 0, read(stdout), read(stderr));
-    } finally {
-      Files.delete(stdout);
-      Files.delete(stderr);
     }
   }
 
-  private static Process start(ProcessBuilder command, String howToInstall) {
+  private static Process start(CleanupScope scope, ProcessBuilder command, String howToInstall) {
     try {
-      return command.start();
+      return scope.startTool(command);
     } catch (IOException notInstalled) {
       throw new UserError(howToInstall);
     }
@@ -57,10 +62,6 @@ public final class BuildTool {
       tool.getOutputStream().close();
       return tool.waitFor();
     } catch (InterruptedException e) {
-      // The parent dies first, or a shell would go on to its next command.
-      List<ProcessHandle> descendants = tool.descendants().toList();
-      tool.destroyForcibly();
-      descendants.forEach(ProcessHandle::destroyForcibly);
       throw Tasks.canceledBy(e);
     }
   }

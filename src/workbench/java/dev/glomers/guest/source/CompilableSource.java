@@ -1,6 +1,7 @@
 package dev.glomers.guest.source;
 
 import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.cleanup.CleanupScope;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -16,6 +17,6 @@ public interface CompilableSource {
   /** Builds the node for the simulator. */
   WasmModule buildModule() throws IOException;
 
-  /** Builds the node for this machine. The executable lasts at least until the JVM exits. */
-  Path buildExecutable() throws IOException;
+  /** Builds the node for this machine. The executable lasts at least until the scope is closed. */
+  Path buildExecutable(CleanupScope scope) throws IOException;
 }

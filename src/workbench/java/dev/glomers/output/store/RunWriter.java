@@ -7,6 +7,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.History;
+import dev.glomers.support.cleanup.CleanupScope;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,8 +45,8 @@ public final class RunWriter implements AutoCloseable {
   private final NodeLogs nodeLogs;
   private final MessageCounter messageCounter = new MessageCounter();
 
-  /** Moves the links if Ctrl-C ends the command before this writer is closed. */
-  private final Thread onInterruption = new Thread(this::becomeLatest);
+  /** Moves the links when this writer is closed, or when Ctrl-C ends the command before that. */
+  private final CleanupScope scope;
 
   /**
    * Creates the directory of a run that is about to start.
@@ -66,7 +67,8 @@ public final class RunWriter implements AutoCloseable {
     Path logDirectory = Files.createDirectory(directory.resolve(NODE_LOGS));
     nodeLogs = new NodeLogs(logDirectory, MAX_LOG_BYTES_PER_NODE, onFailure);
     pointLink(store.currentLink());
-    Runtime.getRuntime().addShutdownHook(onInterruption);
+    scope = CleanupScope.open();
+    scope.onClose(this::becomeLatest);
   }
 
   public Path directory() {
@@ -143,12 +145,7 @@ public final class RunWriter implements AutoCloseable {
   @Override
   public void close() {
     nodeLogs.close();
-    becomeLatest();
-    try {
-      Runtime.getRuntime().removeShutdownHook(onInterruption);
-    } catch (IllegalStateException alreadyShuttingDown) {
-      // The hook is running, and points the links to the same directory.
-    }
+    scope.close();
   }
 
   private void becomeLatest() {

@@ -1,5 +1,6 @@
 package dev.glomers.output.terminal;
 
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -14,8 +15,8 @@ public final class Keyboard {
    */
   public static void listen(Consumer<Character> onKey) {
     Stty.deliverKeysAtOnce()
-        .map(earlierSettings -> new Thread(() -> Stty.restore(earlierSettings)))
-        .ifPresent(Runtime.getRuntime()::addShutdownHook);
+        .ifPresent(
+            earlierSettings -> CleanupScope.open().onClose(() -> Stty.restore(earlierSettings)));
     Tasks.newDaemon("keyboard", () -> readKeys(onKey)).start();
   }
 

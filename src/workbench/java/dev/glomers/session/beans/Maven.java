@@ -3,6 +3,7 @@ package dev.glomers.session.beans;
 import dev.glomers.guest.jvm.JvmTool;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.session.project.CacheDirectory;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.text.Sha256;
 import java.io.File;
 import java.io.IOException;
@@ -29,8 +30,8 @@ record Maven(BeanProject project) {
     Path list =
         cache.resolve(scope + "-class-path-" + Sha256.of(Files.readAllBytes(project.pom())));
     if (!Files.exists(list) || !readClassPath(list).stream().allMatch(Files::exists)) {
-      Path draft = Files.createTempFile(cache, "class-path", ".tmp");
-      try {
+      try (CleanupScope cleanup = CleanupScope.open()) {
+        Path draft = Files.createFile(cleanup.newDirectoryIn(cache).resolve("class-path"));
         run(
             "resolving the dependencies",
             JvmTool.MAVEN_CLASS_PATH_GOAL,
@@ -38,8 +39,6 @@ record Maven(BeanProject project) {
             "-DoutputEncoding=UTF-8",
             "-Dmdep.outputFile=" + draft);
         Files.move(draft, list, StandardCopyOption.ATOMIC_MOVE);
-      } finally {
-        Files.deleteIfExists(draft);
       }
     }
     return readClassPath(list);

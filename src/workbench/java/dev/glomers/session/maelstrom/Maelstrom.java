@@ -1,6 +1,7 @@
 package dev.glomers.session.maelstrom;
 
 import dev.glomers.guest.UserEnvironment;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
 import java.io.File;
 import java.io.IOException;
@@ -65,8 +66,9 @@ public record Maelstrom(Path script) {
   /**
    * Starts {@code maelstrom test} with these arguments, and returns without waiting for the test.
    */
-  MaelstromRun startTest(List<String> flags) throws IOException {
-    return new MaelstromRun(processBuilder("test", flags));
+  MaelstromRun startTest(List<String> flags, CleanupScope scope) throws IOException {
+    return new MaelstromRun(
+        scope.startTool(processBuilder("test", flags).redirectErrorStream(true)));
   }
 
   /**
@@ -74,8 +76,9 @@ public record Maelstrom(Path script) {
    * that server exits, and returns its exit status.
    */
   public int serve(List<String> flags) throws IOException, InterruptedException {
-    MaelstromRun.killChildrenAtExit();
-    return processBuilder("serve", flags).inheritIO().start().waitFor();
+    try (CleanupScope scope = CleanupScope.open()) {
+      return scope.startTool(processBuilder("serve", flags).inheritIO()).waitFor();
+    }
   }
 
   private ProcessBuilder processBuilder(String subcommand, List<String> flags) {

@@ -18,9 +18,8 @@ final class MaelstromRun {
   private final MaelstromLog log = new MaelstromLog();
   private final Thread logReader = Tasks.newDaemon("maelstrom", this::readLog);
 
-  MaelstromRun(ProcessBuilder builder) throws IOException {
-    killChildrenAtExit();
-    process = builder.redirectErrorStream(true).start();
+  MaelstromRun(Process process) {
+    this.process = process;
     logReader.start();
   }
 
@@ -57,24 +56,5 @@ final class MaelstromRun {
   /** Returns the last lines that Maelstrom logged before it exited. */
   List<String> lastLines() {
     return log.lastLines();
-  }
-
-  /** Terminates Maelstrom and all processes that it started, including the nodes. */
-  void kill() {
-    killProcessTree(process.toHandle());
-  }
-
-  /**
-   * Registers a shutdown hook that terminates all child processes of this JVM. Call this method
-   * before starting a child, because the JVM may be stopped immediately after the child starts.
-   */
-  static void killChildrenAtExit() {
-    Runnable hook = () -> ProcessHandle.current().children().forEach(MaelstromRun::killProcessTree);
-    Runtime.getRuntime().addShutdownHook(new Thread(hook));
-  }
-
-  private static void killProcessTree(ProcessHandle root) {
-    root.descendants().forEach(ProcessHandle::destroyForcibly);
-    root.destroy();
   }
 }

@@ -13,6 +13,7 @@ import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.WhoseNodes;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.ShellWords;
@@ -86,13 +87,15 @@ public final class MaelstromSession {
   public ExitStatus run(List<Part> parts) throws IOException, InterruptedException {
     List<Outcome> outcomes = new ArrayList<>();
     for (Part part : parts) {
-      Path launcher = NodeLauncher.findOrCreate(part);
-      for (TestCase testCase : TestCase.allOf(TestSpec.of(part.name()).build(), part)) {
-        Outcome outcome = runTest(testCase, launcher);
-        outcomes.add(outcome);
-        if (parts.size() > 1) {
-          // The table has to wait, because Maelstrom's command lines would separate its rows.
-          Notice.print(testCase.name() + ": " + outcome.verdict.label);
+      try (CleanupScope scope = CleanupScope.open()) {
+        Path launcher = NodeLauncher.findOrCreate(part, scope);
+        for (TestCase testCase : TestCase.allOf(TestSpec.of(part.name()).build(), part)) {
+          Outcome outcome = runTest(testCase, launcher);
+          outcomes.add(outcome);
+          if (parts.size() > 1) {
+            // The table has to wait, because Maelstrom's command lines would separate its rows.
+            Notice.print(testCase.name() + ": " + outcome.verdict.label);
+          }
         }
       }
     }
@@ -122,8 +125,11 @@ public final class MaelstromSession {
     boolean partitioned = !testCase.test().nemesis().isEmpty() || extraFlags.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
       printCommand(arguments);
-      MaelstromRun run = maelstrom.startTest(arguments);
-      awaitWithProgress(run, testCase);
+      MaelstromRun run;
+      try (CleanupScope scope = CleanupScope.open()) {
+        run = maelstrom.startTest(arguments, scope);
+        awaitWithProgress(run, testCase);
+      }
       Optional<MaelstromResults> results = run.readResults();
       if (results.isEmpty()) {
         run.lastLines().forEach(line -> Layout.current().item(line).forEach(System.err::println));
@@ -143,7 +149,6 @@ public final class MaelstromSession {
         .forEach(System.err::println);
   }
 
-  /** Waits for Maelstrom to exit, and kills it if the wait ends with an exception. */
   private static void awaitWithProgress(MaelstromRun run, TestCase testCase)
       throws IOException, InterruptedException {
     try (Progress progress = Progress.start(testCase.name())) {
@@ -156,8 +161,6 @@ public final class MaelstromSession {
             Progress.Position.of(
                 run.phase().toString(), workloadTime.toSeconds(), testCase.test().timeLimit()));
       }
-    } finally {
-      run.kill();
     }
   }
 

@@ -7,6 +7,7 @@ import dev.glomers.guest.source.CompilableSource;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.cleanup.CleanupScope;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -24,11 +25,11 @@ final class ProgramBuilder {
   }
 
   /** Builds a program for this machine. */
-  static Path buildExecutable(UserProgram program) throws IOException {
+  static Path buildExecutable(UserProgram program, CleanupScope scope) throws IOException {
     CompilableSource source = sourceOf(program);
     try (Progress progress = Progress.start(program.shortName())) {
       progress.show(source.buildCommand());
-      return source.buildExecutable();
+      return source.buildExecutable(scope);
     }
   }
 

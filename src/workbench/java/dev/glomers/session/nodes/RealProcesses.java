@@ -3,6 +3,7 @@ package dev.glomers.session.nodes;
 import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.guest.jvm.JvmTool;
+import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.OfficialTest;
@@ -13,6 +14,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Sha256;
 import java.io.IOException;
@@ -30,12 +32,12 @@ public final class RealProcesses implements NodesUnderTest {
   private final List<String> arguments;
   private final Optional<String> buildHash;
 
-  /** Whether the file is a temporary build, which closing these nodes deletes. */
-  private final boolean isTemporary;
+  /** Owns the file if that is a temporary build or script. */
+  private final CleanupScope scope;
 
   private RealProcesses(
-      Path file, List<String> arguments, Optional<String> buildHash, boolean isTemporary) {
-    this.isTemporary = isTemporary;
+      Path file, List<String> arguments, Optional<String> buildHash, CleanupScope scope) {
+    this.scope = scope;
     this.file = file;
     this.arguments = arguments;
     this.buildHash = buildHash;
@@ -47,19 +49,24 @@ public final class RealProcesses implements NodesUnderTest {
    * @throws UserError if the build fails, or if the program cannot be started
    */
   public static RealProcesses build(UserProgram program) throws IOException {
-    if (!program.isSource()) {
-      return ofFile(program);
+    CleanupScope scope = CleanupScope.open();
+    try {
+      return program.isSource() ? ofSource(program, scope) : ofFile(program, scope);
+    } catch (IOException | RuntimeException e) {
+      scope.close();
+      throw e;
     }
-    Path built = ProgramBuilder.buildExecutable(program);
+  }
+
+  private static RealProcesses ofSource(UserProgram program, CleanupScope scope)
+      throws IOException {
+    Path built = ProgramBuilder.buildExecutable(program, scope);
     return new RealProcesses(
-        built,
-        program.arguments(),
-        Optional.of(Sha256.of(Files.readAllBytes(built))),
-        /* isTemporary= */ program.kind() == UserProgram.Kind.GO);
+        built, program.arguments(), Optional.of(Sha256.of(Files.readAllBytes(built))), scope);
   }
 
   /** The file is a jar, a Java or Kotlin program of a project, or else an executable. */
-  private static RealProcesses ofFile(UserProgram program) throws IOException {
+  private static RealProcesses ofFile(UserProgram program, CleanupScope scope) throws IOException {
     Path file = program.path();
     List<String> arguments = new ArrayList<>(program.arguments());
     Optional<JvmProgram> source = JvmProgram.at(file);
@@ -72,17 +79,17 @@ public final class RealProcesses implements NodesUnderTest {
       arguments.addAll(0, JvmTool.NODE_OPTIONS);
       file = Path.of(JvmTool.javaCommand());
     }
-    return new RealProcesses(
-        Executables.find(file, arguments), arguments, Optional.empty(), /* isTemporary= */ false);
+    return new RealProcesses(Executables.find(file, arguments), arguments, Optional.empty(), scope);
   }
 
   /** Returns the launcher of the Java challenge that a part's configuration selects. */
   public static RealProcesses ofSolution(Part part) throws IOException {
+    CleanupScope scope = CleanupScope.open();
     return new RealProcesses(
-        Executables.find(NodeLauncher.findOrCreate(part), List.of()),
+        Executables.find(NodeLauncher.findOrCreate(part, scope), List.of()),
         List.of(),
         Optional.empty(),
-        /* isTemporary= */ false);
+        scope);
   }
 
   /**
@@ -101,8 +108,9 @@ public final class RealProcesses implements NodesUnderTest {
    *
    * @param logStderr whether to copy the nodes' stderr to our own stderr
    */
-  public ProcessPlatform newPlatform(boolean logStderr) throws IOException {
-    return new ProcessPlatform(executable(), arguments, logStderr, new GoExecutable());
+  public ProcessPlatform newPlatform(NodeDirectories directories, boolean logStderr)
+      throws IOException {
+    return new ProcessPlatform(executable(), arguments, directories, logStderr, new GoExecutable());
   }
 
   @Override
@@ -112,7 +120,7 @@ public final class RealProcesses implements NodesUnderTest {
 
   /** Runs a test to its end. Real processes need no part, because they configure themselves. */
   public Run run(OfficialTest test, long seed, Trace trace) throws IOException {
-    try (ProcessPlatform platform = newPlatform(false)) {
+    try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
       return Simulation.of(test, platform).run(seed, trace);
     }
   }
@@ -125,7 +133,7 @@ public final class RealProcesses implements NodesUnderTest {
   /** Returns a runner of this program that adjusts the simulation of each test. */
   public TestRunner runner(UnaryOperator<Simulation> adjustment, StderrFilter stderr) {
     return (test, seed, trace) -> {
-      try (ProcessPlatform platform = newPlatform(false)) {
+      try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
         platform.filterStderr(stderr);
         return adjustment.apply(Simulation.of(test, platform)).run(seed, trace);
       }
@@ -134,7 +142,7 @@ public final class RealProcesses implements NodesUnderTest {
 
   /** Starts the program once, sends it nothing, and returns whether it soon exits by itself. */
   public boolean exitsWithoutInput() throws IOException {
-    try (ProcessPlatform platform = newPlatform(false)) {
+    try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
       return platform.exitsWithoutInput();
     }
   }
@@ -151,8 +159,6 @@ public final class RealProcesses implements NodesUnderTest {
 
   @Override
   public void close() {
-    if (isTemporary) {
-      file.toFile().delete();
-    }
+    scope.close();
   }
 }

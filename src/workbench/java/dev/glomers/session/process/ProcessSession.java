@@ -5,6 +5,7 @@ import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.go.GoExecutable;
+import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.output.files.OutputFiles;
 import dev.glomers.output.files.OutputWriter;
@@ -31,12 +32,15 @@ import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepLine;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +96,18 @@ public final class ProcessSession {
     archive = new RunArchive(settings.store());
     writer = new OutputWriter(settings.files(), archive);
     UserProgram program = spec.program();
-    usersProgram = program == null ? null : RealProcesses.build(program);
+    usersProgram = program == null ? null : RealProcesses.build(anchorArguments(program));
+  }
+
+  /**
+   * A user who works in the system's temporary directory can name files by relative paths, because
+   * the nodes start there. The clusters of probes and of the shrinker must find these files too.
+   */
+  private static UserProgram anchorArguments(UserProgram program) throws IOException {
+    Path here = Path.of("").toAbsolutePath();
+    return Files.isSameFile(here, CleanupScope.systemDirectory())
+        ? program.withFileArgumentsIn(here)
+        : program;
   }
 
   /** Builds the user's program if it is source, tests it, and prints the results. */
@@ -183,7 +198,8 @@ public final class ProcessSession {
     TestCase testCase = sweep.testCase();
     Observers observers = settings.observers();
     RunProgress progress = new RunProgress(testCase.test(), System::nanoTime);
-    try (ProcessPlatform platform = processes.newPlatform(observers.logStderr());
+    try (ProcessPlatform platform =
+            processes.newPlatform(NodeDirectories.SHARED, observers.logStderr());
         Progress display = Progress.start(testCase.name())) {
       display.follow(progress::describe);
       Simulation simulation = Simulation.of(testCase.test(), platform);

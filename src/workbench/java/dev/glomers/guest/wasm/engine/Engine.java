@@ -1,6 +1,7 @@
 package dev.glomers.guest.wasm.engine;
 
 import dev.glomers.guest.Quotes;
+import dev.glomers.support.cleanup.CleanupScope;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -54,8 +54,8 @@ public final class Engine implements AutoCloseable {
   /** The beginning of the line that {@code watchdog.mjs} writes before it ends the process. */
   private static final String WATCHDOG_REPORT = "spinning:";
 
-  /** The temporary directory of the scripts and the module, followed by each file in it. */
-  private final List<Path> temporaryFiles = new ArrayList<>();
+  /** Owns the process, and the directory of the scripts and the module. */
+  private final CleanupScope scope = CleanupScope.open();
 
   private final Path directory;
   private final Process process;
@@ -73,12 +73,12 @@ public final class Engine implements AutoCloseable {
    */
   public Engine(NodeJs nodeJs, List<String> adapterScripts, List<String> arguments) {
     try {
-      directory = Files.createTempDirectory("glomers-engine");
-      temporaryFiles.add(directory);
+      directory = scope.newDirectory();
       copyResources(SCRIPTS);
       copyResources(adapterScripts);
-      process = nodeJs.command(directory.resolve(MAIN_SCRIPT), arguments).start();
+      process = scope.start(nodeJs.command(directory.resolve(MAIN_SCRIPT), arguments));
     } catch (IOException e) {
+      scope.close();
       throw new UncheckedIOException(e);
     }
     requests = new DataOutputStream(process.getOutputStream());
@@ -88,7 +88,7 @@ public final class Engine implements AutoCloseable {
   /** Supplies the code that each guest runs, and returns this engine. */
   public Engine load(byte[] module) {
     try {
-      temporaryFiles.add(Files.write(directory.resolve(MODULE_FILE), module));
+      Files.write(directory.resolve(MODULE_FILE), module);
     } catch (IOException e) {
       close();
       throw new UncheckedIOException(e);
@@ -102,7 +102,6 @@ public final class Engine implements AutoCloseable {
       try (InputStream script = Engine.class.getResourceAsStream(name)) {
         Files.copy(Objects.requireNonNull(script, name), file);
       }
-      temporaryFiles.add(file);
     }
   }
 
@@ -165,20 +164,9 @@ public final class Engine implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Deletes the temporary files, kills the process, and waits until it is gone. */
+  /** Kills the process, waits until it is gone, and deletes its files. */
   @Override
   public void close() {
-    // The files go first: if this JVM halts meanwhile, only a live engine can finish the cleanup.
-    try {
-      for (int i = temporaryFiles.size() - 1; i >= 0; i--) {
-        Files.deleteIfExists(temporaryFiles.get(i));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } finally {
-      // A version manager's "node" may be a wrapper, whose child is the real process.
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly().onExit().join();
-    }
+    scope.close();
   }
 }

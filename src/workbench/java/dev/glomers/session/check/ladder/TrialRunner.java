@@ -27,6 +27,7 @@ import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
@@ -34,7 +35,6 @@ import dev.glomers.support.files.Directories;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -271,7 +271,7 @@ final class TrialRunner implements AutoCloseable {
     Sweep sweep = newSweep(trial.test());
     Trace trace = Trace.all(CANCELLATION, transcript, listener);
     Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
-    Path logDirectory = Files.createTempDirectory("glomers-logs");
+    Path logDirectory = CleanupScope.open().newDirectory();
     logDirectories.add(logDirectory);
     Run run;
     // A log that cannot be written must not affect the verdict.

@@ -1,0 +1,37 @@
+package dev.glomers.guest.process;
+
+import dev.glomers.support.cleanup.CleanupScope;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Says where the nodes of one cluster keep their files. */
+public enum NodeDirectories {
+  /** The nodes start in the system's temporary directory, as they do under Maelstrom. */
+  SHARED,
+
+  /**
+   * The nodes start in a new directory, which is also their {@code TMPDIR}. They meet no file of an
+   * earlier cluster, or of a cluster that runs at the same time.
+   */
+  PRIVATE;
+
+  private static final String DATA_VARIABLE = "GLOMERS_DATA_DIR";
+
+  /** Creates the directories in a scope, and makes the command of a node use them. */
+  public void applyTo(ProcessBuilder node, CleanupScope scope) throws IOException {
+    if (this == PRIVATE) {
+      Path directory = scope.newDirectory();
+      node.directory(directory.toFile()).environment().put("TMPDIR", directory.toString());
+    } else {
+      node.directory(CleanupScope.systemDirectory().toFile());
+    }
+    // The data directory is always new. The user's own value only chooses its place.
+    String chosen = node.environment().getOrDefault(DATA_VARIABLE, "");
+    Path parent = CleanupScope.systemDirectory().resolve(chosen);
+    if (!Files.isDirectory(parent)) {
+      Files.createDirectories(parent);
+    }
+    node.environment().put(DATA_VARIABLE, scope.newDirectoryIn(parent).toString());
+  }
+}
