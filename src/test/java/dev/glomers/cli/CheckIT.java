@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
+import dev.glomers.guest.wasm.binary.TinyModules;
 import dev.glomers.session.project.Starter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,12 +85,11 @@ class CheckIT extends LauncherFixture {
   @Test
   @Tag("long")
   @Requires(Tool.PYTHON)
-  void passedPartRunsAgainOnlyAfterItsProgramHasChanged() throws Exception {
+  void passedPartRunsAgainOnlyAfterItsInputsHaveChanged() throws Exception {
     outputWithStatus(0, "init", "python");
     solveEchoInPython();
     assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo passed:", "Part 2:");
 
-    Files.writeString(project.resolve("counter.py"), "# edited", StandardOpenOption.APPEND);
     assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo (passed) ");
 
     Files.writeString(project.resolve("echo.py"), "#!/bin/sh\n");
@@ -167,7 +166,7 @@ class CheckIT extends LauncherFixture {
   void partStaysPassedWhileItsProgramChangesForTheNextPart() throws Exception {
     useGoNodes("3.bin=nodes.wasm\n3.args=broadcast");
     outputWithStatus(0, "check", "3a");
-    Files.writeString(project.resolve("glomers.properties"), "3.bin=nodes.wasm\n3.args=echo");
+    Files.write(project.resolve("nodes.wasm"), TinyModules.program());
 
     assertThat(outputWithStatus(1, "check"))
         .contains("3a-broadcast (passed)*", "3b-broadcast FAILED");
@@ -176,15 +175,12 @@ class CheckIT extends LauncherFixture {
   @Test
   @Tag("long")
   @Requires({Tool.GO, Tool.NODE})
-  void programWithoutATellingNameIsProbedAndRecorded() throws Exception {
+  void namedProgramIsProbedButNotRecorded() throws Exception {
     String output =
         outputWithStatus(1, "check", "--go", GoNodes.SOURCE.toString(), "--", "lossy-counter");
 
     assertThat(output).contains("4-g-counter FAILED", "lost-add");
-    assertThat(project.resolve("glomers.properties"))
-        .content()
-        .contains("\n4.go=")
-        .doesNotContain("\n1.go=");
+    assertThat(project.resolve("glomers.properties")).doesNotExist();
   }
 
   @Test

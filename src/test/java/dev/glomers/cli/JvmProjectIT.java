@@ -76,9 +76,11 @@ class JvmProjectIT {
 
   /** Runs a shell command, and then checks part 1 with some further options. */
   private String check(String preparation, String options, int expectedStatus) throws Exception {
-    String command =
-        "cd 'my nodes' && %s && \"$0\" check 1 -Dglomers.part.time-limit=1 %s 2>&1"
-            .formatted(preparation, options);
+    return run(preparation, "check 1 -Dglomers.part.time-limit=1 " + options, expectedStatus);
+  }
+
+  private String run(String preparation, String arguments, int expectedStatus) throws Exception {
+    String command = "cd 'my nodes' && %s && \"$0\" %s 2>&1".formatted(preparation, arguments);
     Shell.Result result =
         new Shell(directory, Shell.SHORT_LIVED_JVMS).run("", "sh", "-c", command, Shell.GLOMERS);
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(expectedStatus);
@@ -103,6 +105,7 @@ class JvmProjectIT {
     assertThat(directory.resolve("my nodes/glomers.properties"))
         .content()
         .contains("1.bin=echo/src/main/java/Echo.java");
+    assertThat(run("true", "check -Dglomers.part.time-limit=1", 1)).contains("1-echo (passed) ");
   }
 
   @Test

@@ -75,6 +75,28 @@ class TestCommandTest {
         .doesNotContain("--nodes");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 2", "1, 1"})
+  void crashIsAFailureOnceANodeHasAnsweredInit(
+      int replies, int status, QuarkusMainLauncher launcher, @TempDir Path directory)
+      throws IOException {
+    String script =
+        """
+        read -r init
+        client=$(echo "$init" | sed 's/.*"src":"\\([^"]*\\)".*/\\1/')
+        id=$(echo "$init" | sed 's/.*"msg_id":\\([0-9]*\\).*/\\1/')
+        [ "$1" = 1 ] || exit 1
+        printf '{"src":"n0","dest":"%s","body":{"type":"init_ok","in_reply_to":%s}}\\n' "$client" "$id"
+        read -r topology
+        exit 1
+        """;
+    String node = Files.writeString(directory.resolve("node.sh"), script).toString();
+
+    LaunchResult result = launcher.launch("test", "3a", "--bin", "sh", "--", node, "" + replies);
+
+    assertThat(result.exitCode()).isEqualTo(status);
+  }
+
   @Test
   void certainViolationEndsTheTestUnlessItIsToRunToTheEnd(QuarkusMainLauncher launcher) {
     Behavior malformed = Behavior.ADDS_FIELD_TO_BODY;

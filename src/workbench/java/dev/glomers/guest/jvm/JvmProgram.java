@@ -57,11 +57,18 @@ public final class JvmProgram {
   }
 
   /**
-   * Builds the program, and returns a script that starts it. Maelstrom can run that script too.
+   * A script that starts the program. Maelstrom can run that script too.
+   *
+   * @param classPath the jars and the directories from which the program loads its classes
+   */
+  public record Launcher(Path script, List<Path> classPath) {}
+
+  /**
+   * Builds the program and its launcher.
    *
    * @param arguments the arguments with which the script will be started
    */
-  public Path buildLauncher(List<String> arguments) throws IOException {
+  public Launcher buildLauncher(List<String> arguments) throws IOException {
     JvmModule.Compiled compiled = module.compile(source);
     for (Path classFile : listClassFilesOfPackage(compiled.classPath())) {
       ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(classFile));
@@ -71,8 +78,10 @@ public final class JvmProgram {
       new ClassReader(bytes.array()).accept(type, ClassReader.SKIP_CODE);
       if (String.valueOf(source.getFileName()).equals(type.sourceFile) && hasMainMethod(type)) {
         String name = type.name.replace('/', '.');
-        return new JvmLauncher(compiled.java(), module.outputDirectory().resolve(name))
-            .write(compiled.classPath(), name, arguments);
+        Path script =
+            new JvmLauncher(compiled.java(), module.outputDirectory().resolve(name))
+                .write(compiled.classPath(), name, arguments);
+        return new Launcher(script, compiled.classPath());
       }
     }
     throw new UserError("the build has compiled no main method from " + source.getFileName());

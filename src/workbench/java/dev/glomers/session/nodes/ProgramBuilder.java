@@ -34,7 +34,8 @@ final class ProgramBuilder {
   }
 
   /** Builds a Java or Kotlin program, and returns the script that starts it. */
-  static Path buildLauncher(UserProgram program, JvmProgram source) throws IOException {
+  static JvmProgram.Launcher buildLauncher(UserProgram program, JvmProgram source)
+      throws IOException {
     try (Progress progress = Progress.start(program.shortName())) {
       progress.show(source.buildCommand());
       return source.buildLauncher(program.arguments());

@@ -16,6 +16,7 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,8 +71,11 @@ public final class RealProcesses implements NodesUnderTest {
     Path file = program.path();
     List<String> arguments = new ArrayList<>(program.arguments());
     Optional<JvmProgram> source = JvmProgram.at(file);
+    Optional<String> buildHash = Optional.empty();
     if (source.isPresent()) {
-      file = ProgramBuilder.buildLauncher(program, source.get());
+      JvmProgram.Launcher launcher = ProgramBuilder.buildLauncher(program, source.get());
+      file = launcher.script();
+      buildHash = Optional.of(FileSnapshot.of(launcher.classPath(), unused -> false).hash());
     } else if (file.toString().endsWith(".jar")
         && Files.isRegularFile(file)
         && !Executables.firstLine(file).startsWith("#!")) {
@@ -79,7 +83,7 @@ public final class RealProcesses implements NodesUnderTest {
       arguments.addAll(0, JvmTool.NODE_OPTIONS);
       file = Path.of(JvmTool.javaCommand());
     }
-    return new RealProcesses(Executables.find(file, arguments), arguments, Optional.empty(), scope);
+    return new RealProcesses(Executables.find(file, arguments), arguments, buildHash, scope);
   }
 
   /** Returns the launcher of the Java challenge that a part's configuration selects. */

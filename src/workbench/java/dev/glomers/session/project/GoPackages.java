@@ -1,5 +1,6 @@
 package dev.glomers.session.project;
 
+import dev.glomers.support.files.FileSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.glomers.session.project;
 
 import dev.glomers.guest.jvm.JvmProgram;
+import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import dev.glomers.guest.rust.CargoWorkspace.Binary;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.UserProgram.Kind;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.glomers.session.project;
 
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.glomers.session.check.report;
 
-import dev.glomers.session.project.FileSnapshot;
+import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.glomers.session.check.report;
 
 import dev.glomers.session.beans.Fingerprint;
-import dev.glomers.session.project.FileSnapshot;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.session.project.ProjectFiles;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.io.IOException;

@@ -1,14 +1,13 @@
 package dev.glomers.session.check.selection;
 
-import dev.glomers.session.project.FileSnapshot;
 import dev.glomers.session.project.ProjectFiles;
+import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Everything that could change the behavior of a built program, at one point in time.
@@ -25,10 +24,5 @@ record Inputs(String build, FileSnapshot files) {
     Map<String, String> environment = new TreeMap<>(System.getenv());
     environment.keySet().removeAll(SHELL_VARIABLES);
     return new Inputs(build + environment, ProjectFiles.inputs(paths));
-  }
-
-  /** Reads the files, and returns a text that differs whenever a program could see a difference. */
-  String describe() {
-    return files.files().stream().map(files::hashOf).collect(Collectors.joining("", build, ""));
   }
 }

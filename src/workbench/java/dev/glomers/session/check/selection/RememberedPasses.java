@@ -27,7 +27,8 @@ final class RememberedPasses {
   /** Returns the hash that a pass must have to hold. */
   static String hashOf(Part part, Inputs inputs) {
     return Sha256.of(
-        inputs.describe()
+        inputs.build()
+            + inputs.files().hash()
             + BuildVersion.text()
             + new Ladder(part).describeSettings()
             + part.givenProperties()

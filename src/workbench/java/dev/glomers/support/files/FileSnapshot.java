@@ -1,4 +1,4 @@
-package dev.glomers.session.project;
+package dev.glomers.support.files;
 
 import dev.glomers.support.text.Sha256;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,7 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
   private static final int MAX_READ_BYTES = 1 << 20;
 
   /** Lists the files at or below some paths, without the files and trees that a filter skips. */
-  static FileSnapshot of(List<Path> tops, Predicate<Path> isSkipped) throws IOException {
+  public static FileSnapshot of(List<Path> tops, Predicate<Path> isSkipped) throws IOException {
     SortedMap<Path, Map<String, Object>> stamps = new TreeMap<>();
     for (Path top : tops) {
       Files.walkFileTree(
@@ -83,6 +84,11 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
         .distinct()
         .filter(file -> !Objects.equals(stamps.get(file), earlier.stamps.get(file)))
         .toList();
+  }
+
+  /** Reads the files, and returns one hash of them all. */
+  public String hash() {
+    return Sha256.of(files().stream().map(this::hashOf).collect(Collectors.joining()));
   }
 
   /** Returns a hash of the path, the present content and the permissions of one of the files. */
