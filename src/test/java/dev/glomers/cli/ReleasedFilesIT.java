@@ -129,19 +129,63 @@ class ReleasedFilesIT {
     assertThat(check(sample, "1", 0)).contains("1-echo");
   }
 
+  static List<Path> projectsWithAProgramKey() {
+    return Released.samples("*/projects/program-key");
+  }
+
+  @ParameterizedTest
+  @MethodSource("projectsWithAProgramKey")
+  @Requires(Tool.PYTHON)
+  @Tag("long")
+  void projectWithAProgramKeyStillPassesItsSolvedPart(Path sample) throws Exception {
+    assertThat(check(sample, "1", 0)).contains("node.py");
+  }
+
+  /** A check has written the file and the cache of each sample, in which part 2 has failed. */
+  static List<Path> guessedProjects() {
+    return Released.samples("*/projects/guessed");
+  }
+
+  @ParameterizedTest
+  @MethodSource("guessedProjects")
+  @Requires(Tool.PYTHON)
+  @Tag("long")
+  void progressSurvivesAnUpgrade(Path sample) throws Exception {
+    assertThat(checkIn(Released.copy(sample, directory), 1))
+        .containsPattern("1-echo +\\(passed\\)");
+  }
+
+  @ParameterizedTest
+  @MethodSource("guessedProjects")
+  @Requires(Tool.PYTHON)
+  @Tag("long")
+  void fileOfGuessesIsStillGuessedAnew(Path sample) throws Exception {
+    Path project = Released.copy(sample, directory);
+    Files.move(project.resolve("1-echo"), project.resolve("echo"));
+
+    checkIn(project, 0, "1");
+
+    assertThat(project.resolve("glomers.properties")).content().contains("=echo/node.py");
+  }
+
   /** Checks a part in a copy of a project, which must keep its file, and returns the output. */
   private String check(Path sample, String part, int expectedStatus) throws Exception {
     Path project = Released.copy(sample, directory);
+    String output = checkIn(project, expectedStatus, part);
+    assertThat(project.resolve("glomers.properties"))
+        .hasSameBinaryContentAs(sample.resolve("glomers.properties"));
+    return output;
+  }
+
+  private String checkIn(Path project, int expectedStatus, String... parts) throws Exception {
+    List<String> command = new ArrayList<>(List.of(Shell.GLOMERS, "check"));
+    command.addAll(List.of(parts));
+    command.add("-Dglomers.part.time-limit=1");
     Process check =
-        new ProcessBuilder(Shell.GLOMERS, "check", part, "-Dglomers.part.time-limit=1")
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .start();
+        new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true).start();
     started.add(check);
     String output = new String(check.getInputStream().readAllBytes(), UTF_8);
     assertThat(check.waitFor()).as(output).isEqualTo(expectedStatus);
-    assertThat(project.resolve("glomers.properties"))
-        .hasSameBinaryContentAs(sample.resolve("glomers.properties"));
     return InProcess.unwrapped(output);
   }
 

@@ -150,6 +150,18 @@ class ReleasedFilesTest extends WatchServerFixture {
             "echo.py", "unique_ids.py", "broadcast.py", "counter.py", "kafka.py", "txn.py");
   }
 
+  static List<Path> projectsWithOneScript() {
+    return Released.samples("*/projects/{program-key,guessed}");
+  }
+
+  @ParameterizedTest
+  @MethodSource("projectsWithOneScript")
+  void projectFileStillNamesItsScript(Path project) throws IOException {
+    ProjectFile file = ProjectFile.read(project.toAbsolutePath());
+    assertThat(file.settingsOf("2-unique-ids").orElseThrow().program().orElseThrow().path())
+        .hasFileName("node.py");
+  }
+
   static List<Path> validSweeps() {
     return Released.samples("*/sweep.jsonl");
   }
