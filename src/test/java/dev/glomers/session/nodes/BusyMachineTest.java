@@ -114,6 +114,15 @@ class BusyMachineTest {
   }
 
   @Test
+  void timeoutsDoNotExcuseWrongDataInTheSameRun() {
+    Anomaly duplicate = new Anomaly("duplicate", new Evidence.Text("7 was returned twice"), false);
+    Run run = runIgnoringClients(When.fromSecond(5)).with(duplicate);
+
+    assertThat(BusyMachine.couldCause(run)).isFalse();
+    assertThat(machine.excuse(run, Figures.NONE)).isEmpty();
+  }
+
+  @Test
   void tooManyMessagesAndWrongDataAreNeverExcused() {
     Anomaly duplicate = new Anomaly("duplicate", new Evidence.Text("7 was returned twice"), false);
 

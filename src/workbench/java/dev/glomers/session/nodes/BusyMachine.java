@@ -9,8 +9,11 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.transaction.Cycle;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -47,7 +50,7 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
 
   /** Returns whether a run has an anomaly that late nodes can have, however correct they are. */
   public static boolean couldCause(Run run) {
-    if (run.valid()) {
+    if (run.valid() || hasWrongData(run)) {
       return false;
     }
     Anomaly gravest = run.gravestAnomaly();
@@ -58,6 +61,26 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
     // Many correct nodes have the weakness that they let requests time out under faults.
     return mayFollowFromTimeouts(gravest)
         && (ranLate(run) || (!gravest.isWeakness() && hasTimeouts(run)));
+  }
+
+  /**
+   * Returns whether the replies of a run break a rule in a way that no delay can explain. Such an
+   * anomaly need not be the gravest one, because timeouts rank before it.
+   */
+  public static boolean hasWrongData(Run run) {
+    return run.anomalies().stream()
+        .anyMatch(anomaly -> !anomaly.isWeakness() && isWrongDespiteAnyDelay(anomaly, run));
+  }
+
+  /** Returns whether an anomaly of a run is wrong data that nodes cannot have by being late. */
+  public static boolean isWrongDespiteAnyDelay(Anomaly anomaly, Run run) {
+    AnomalyKind kind = AnomalyKinds.named(anomaly.kind());
+    // The final reads add edges to a cycle, on the assumption that the nodes have converged.
+    boolean mayAssumeConvergence =
+        anomaly.evidence() instanceof Cycle && run.endedEarlyAt().isEmpty();
+    return kind.gravity() == Gravity.WRONG_DATA
+        && kind.certainty() == Certainty.AT_ONCE
+        && !mayAssumeConvergence;
   }
 
   /**
@@ -105,6 +128,9 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
   }
 
   private Optional<String> findMissedDeadline(Run run, Figures limits) {
+    if (hasWrongData(run)) {
+      return Optional.empty();
+    }
     Run failures = run.without(Anomaly::isWeakness);
     if (failures.valid()) {
       return ranLate(run) ? findExcessLatency(run, limits) : Optional.empty();

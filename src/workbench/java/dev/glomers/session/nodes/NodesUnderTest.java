@@ -1,7 +1,9 @@
 package dev.glomers.session.nodes;
 
+import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.session.TestRunner;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
@@ -10,6 +12,7 @@ import dev.glomers.spec.SavedModule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The code that runs on each node of a test, built and ready to start. There are three cases:
@@ -40,6 +43,15 @@ public interface NodesUnderTest extends AutoCloseable {
 
   @Override
   default void close() {}
+
+  /** Nodes that run on the real clock, where no run can be repeated exactly. */
+  interface Real extends NodesUnderTest {
+    /** Returns a runner of these nodes that adjusts the simulation of each test. */
+    TestRunner runner(UnaryOperator<Simulation> adjustment, StderrFilter stderr);
+
+    /** Starts one node, sends it nothing, and returns whether it soon exits by itself. */
+    boolean exitsWithoutInput() throws IOException;
+  }
 
   /** Nodes that run in the simulator, where the same build and seed always give the same run. */
   interface Simulated extends NodesUnderTest {

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** An executable that is started once for each node, with its arguments. */
-public final class RealProcesses implements NodesUnderTest {
+public final class RealProcesses implements NodesUnderTest.Real {
   private final Path file;
   private final List<String> arguments;
   private final Optional<String> buildHash;
@@ -134,7 +134,7 @@ public final class RealProcesses implements NodesUnderTest {
     return runner(simulation -> simulation.endingEarly(isFatalKind), stderr);
   }
 
-  /** Returns a runner of this program that adjusts the simulation of each test. */
+  @Override
   public TestRunner runner(UnaryOperator<Simulation> adjustment, StderrFilter stderr) {
     return (test, seed, trace) -> {
       try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
@@ -144,7 +144,7 @@ public final class RealProcesses implements NodesUnderTest {
     };
   }
 
-  /** Starts the program once, sends it nothing, and returns whether it soon exits by itself. */
+  @Override
   public boolean exitsWithoutInput() throws IOException {
     try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
       return platform.exitsWithoutInput();

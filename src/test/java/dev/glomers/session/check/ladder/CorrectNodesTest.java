@@ -7,6 +7,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -61,6 +62,28 @@ class CorrectNodesTest {
   @Tag("long")
   void drawnConditionsCauseNoFailure(CorrectNode node, String number) {
     assertNeverBlocked(new FactoryNodes(node.nodes()), Parts.find().get(number));
+  }
+
+  /** Wrong data fails a part even in a short run, so a short recovery must never cause any. */
+  @ParameterizedTest(name = "{0} in {1}")
+  @MethodSource("nodesAndParts")
+  @Tag("long")
+  void shortRunsShowNoCertainFailure(CorrectNode node, String number) {
+    Part part = Parts.find().get(number);
+    Ladder ladder = new Ladder(part, /* isSimulated= */ false, /* canBePreempted= */ false);
+    for (Trial trial : ladder.small()) {
+      Simulation shortRun =
+          new FactoryNodes(node.nodes())
+              .simulation(part, trial.test())
+              .recovering(ShortRun.RECOVERY)
+              .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS);
+      for (int offset = 0; offset < Suite.choose(1, 1, 8); offset++) {
+        Run run = shortRun.run(trial.seed() + offset);
+        assertThat(BusyMachine.hasWrongData(run))
+            .as("%s, seed %d: %s", trial.description(), run.seed(), run.anomalies())
+            .isFalse();
+      }
+    }
   }
 
   static void assertNeverBlocked(NodesUnderTest.Simulated nodes, Part part) {

@@ -108,7 +108,7 @@ class OfficialRunTest {
       PartResult result = new LadderClimb(part, real, schedule, explainer, Duration.ZERO).climb();
 
       assertThat(FactoryNodes.labelOf(result)).isEqualTo("WEAK");
-      assertThat(FactoryNodes.summaryOf(result)).contains("did not recur with more time");
+      assertThat(FactoryNodes.summaryOf(result)).contains("no other run", "slow to catch up");
     }
   }
 

@@ -9,6 +9,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.Trial.Outcome;
+import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.workload.Anomaly;
@@ -20,7 +21,6 @@ import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,11 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Runs the {@link Ladder} of one part until a test fails. A weakness is only noted, because a later
  * test may still fail. One instance checks its part once.
+ *
+ * <p>Wrong or missing data always shows in the result. A run that remains among the {@link
+ * UnconfirmedRuns} fails the part if no delay can explain its data and the official test could have
+ * had the same run. Any other such run makes the part weak.
  */
 public final class LadderClimb {
   private final Part part;
@@ -51,8 +54,10 @@ public final class LadderClimb {
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
   private final Map<String, Outcome> weakOutcomes = new LinkedHashMap<>();
 
-  /** Runs of real processes whose anomaly did not recur with more time, perhaps only by luck. */
-  private final List<Outcome> unrepeated = new ArrayList<>();
+  private final UnconfirmedRuns unconfirmedRuns;
+
+  /** The descriptions of the harder tests that have been allowed to start. */
+  private final Set<String> announcedHarderTests = new HashSet<>();
 
   /** The sentences that limit what a pass of this part means. */
   private final Set<String> caveats = new LinkedHashSet<>();
@@ -72,6 +77,7 @@ public final class LadderClimb {
     this.runner = runner;
     this.explainer = explainer;
     ladder = runner.ladder();
+    unconfirmedRuns = runner.unconfirmedRuns();
     harderTests = new HarderTests(ladder);
     search = new Search(runner.searchBudget());
   }
@@ -102,6 +108,15 @@ public final class LadderClimb {
    * @throws UserError if a test that is no harder than the official test allows no verdict
    */
   PartResult climb() throws IOException {
+    try {
+      return climbUntilFailure();
+    } catch (UserError noVerdict) {
+      Tasks.throwIfCanceled();
+      return endRunsAndFindWrongData().map(this::toFailure).orElseThrow(() -> noVerdict);
+    }
+  }
+
+  private PartResult climbUntilFailure() throws IOException {
     // The simulator's small tests include the long partition, for which real processes need as long
     // as for the official test.
     List<Trial> besideOfficial =
@@ -124,7 +139,7 @@ public final class LadderClimb {
         schedule.announce(List.of(trial));
         schedule.announce(besideOfficial);
         // The nodes probably talk to the same peers and stores in the official test.
-        schedule.announce(harderTests.trials(latestTranscript));
+        announceHarder(harderTests.trials(latestTranscript));
       }
       Outcome outcome = await(trial);
       if (outcome.hasFailed()) {
@@ -151,7 +166,43 @@ public final class LadderClimb {
                   .map(harderTests::withoutHardship)
                   .toList());
     }
+    if (failure.isEmpty()) {
+      repeatRunsWithFewerNodes();
+      failure = endRunsAndFindWrongData();
+    }
     return failure.isPresent() ? toFailure(failure.get()) : toPass(official, harderFailures);
+  }
+
+  private void announceHarder(List<Trial> trials) {
+    trials.forEach(trial -> announcedHarderTests.add(trial.description()));
+    schedule.announce(trials);
+  }
+
+  /**
+   * Distinguishes nodes that rely on the official number of nodes, as they may, from nodes with a
+   * rare bug. Only the former have the same anomaly with another seed.
+   */
+  private void repeatRunsWithFewerNodes() throws IOException {
+    List<Trial> trials =
+        unconfirmedRuns.list().stream()
+            .map(Outcome::trial)
+            .filter(ladder::hasFewerNodes)
+            .distinct()
+            .toList();
+    for (Trial trial : trials) {
+      unconfirmedRuns.confirm(
+          awaitOnce(new Trial(trial.description(), trial.test(), trial.seed() + 1)));
+    }
+  }
+
+  /** Stops all trials, and returns an unconfirmed run that fails the part by itself. */
+  private Optional<Outcome> endRunsAndFindWrongData() {
+    schedule.close();
+    return unconfirmedRuns.list().stream()
+        .filter(outcome -> BusyMachine.hasWrongData(outcome.run()))
+        .filter(outcome -> !ladder.hasFewerNodes(outcome.trial()))
+        .filter(outcome -> !announcedHarderTests.contains(outcome.trial().description()))
+        .findFirst();
   }
 
   /**
@@ -182,7 +233,7 @@ public final class LadderClimb {
   private List<Outcome> findFailureOfEachTest(List<Trial> trials) throws IOException {
     List<Outcome> failures = new ArrayList<>();
     Set<String> endedTests = new HashSet<>();
-    schedule.announce(trials);
+    announceHarder(trials);
     for (Trial trial : trials) {
       if (endedTests.contains(trial.description())) {
         continue;
@@ -228,22 +279,27 @@ public final class LadderClimb {
   /** Explains one weakness of a part that has passed, if it has any, and names the others. */
   private PartResult toPass(List<Outcome> official, List<Outcome> harderFailures) {
     runner.busyLoop().ifPresent(loop -> weakOutcomes.put(CommonAnomalies.BUSY_LOOP.name(), loop));
-    List<Outcome> weak =
-        Stream.of(unrepeated, harderFailures, weakOutcomes.values())
-            .flatMap(Collection::stream)
+    // A weakness that another test has shown is no rare bug, and has its own report.
+    List<Outcome> unconfirmed =
+        unconfirmedRuns.list().stream()
+            .filter(run -> !withoutKnownWeaknesses(run).valid())
             .toList();
+    List<Outcome> weak = new ArrayList<>(harderFailures);
+    weak.addAll(weakOutcomes.values());
     Optional<Finding> finding = Optional.empty();
-    if (!weak.isEmpty()) {
-      Outcome shown = weak.get(0);
-      Set<String> namedKinds = new HashSet<>(Set.of(shown.run().gravestAnomaly().kind()));
+    if (!unconfirmed.isEmpty()) {
+      finding = Optional.of(explainUnconfirmed(unconfirmed));
+    } else if (!weak.isEmpty()) {
+      Outcome shown = weak.remove(0);
       finding = Optional.of(explainer.explain(shown, summarizeWeakness(shown)));
-      for (Outcome other : weak.subList(1, weak.size())) {
-        Anomaly weakness = other.run().gravestAnomaly();
-        if (namedKinds.add(weakness.kind())) {
-          caveats.add(
-              "another weakness is %s: %s"
-                  .formatted(weakness.kind(), weakness.evidence().summary()));
-        }
+    }
+    Set<String> namedKinds = new HashSet<>();
+    finding.map(Finding::kind).ifPresent(namedKinds::add);
+    for (Outcome other : weak) {
+      Anomaly weakness = other.run().gravestAnomaly();
+      if (namedKinds.add(weakness.kind())) {
+        caveats.add(
+            "another weakness is %s: %s".formatted(weakness.kind(), weakness.evidence().summary()));
       }
     }
     List<String> failures = handlerFailures.describe();
@@ -258,13 +314,33 @@ public final class LadderClimb {
         finding);
   }
 
-  private String summarizeWeakness(Outcome weak) {
-    String test = weak.trial().description();
-    if (unrepeated.contains(weak)) {
-      return test
-          + " shows an anomaly that did not recur with more time. The nodes are slow to catch up, or have a rare bug";
+  /** Explains the first of some unconfirmed runs, and names the others. */
+  private Finding explainUnconfirmed(List<Outcome> unconfirmed) {
+    Outcome shown = unconfirmed.get(0);
+    String summary =
+        shown.trial().description()
+            + " had an anomaly that no other run of that test has confirmed. The nodes have a rare bug";
+    if (!runner.isSimulated()
+        && !BusyMachine.isWrongDespiteAnyDelay(shown.run().gravestAnomaly(), shown.run())) {
+      summary += ", unless they were only slow to catch up or the machine was too busy";
     }
-    return test
+    Finding finding = explainer.explain(shown, summary);
+    // A report of several parts explains no weakness, and the next check will hardly repeat it.
+    finding
+        .runFiles()
+        .ifPresent(directory -> caveats.add("the unconfirmed run is kept in " + directory));
+    for (Outcome other : unconfirmed.subList(1, unconfirmed.size())) {
+      Anomaly anomaly = other.run().gravestAnomaly();
+      caveats.add(
+          "another unconfirmed run, of %s, had the anomaly %s: %s"
+              .formatted(
+                  other.trial().description(), anomaly.kind(), anomaly.evidence().summary()));
+    }
+    return finding;
+  }
+
+  private static String summarizeWeakness(Outcome weak) {
+    return weak.trial().description()
         + (weak.hasFailed()
             ? ", which is harder than the official test, fails"
             : " shows a weakness");
@@ -332,10 +408,19 @@ public final class LadderClimb {
     }
   }
 
-  /** Runs a trial, and repeats it with more time if the nodes may only have been slow. */
+  /** Returns the outcome by which the caller has to judge a trial. */
   private Outcome await(Trial trial) throws IOException {
+    Outcome outcome = awaitWithTimeForBacklog(trial);
+    if (!ladder.hasFewerNodes(trial)) {
+      unconfirmedRuns.confirm(outcome);
+    }
+    return outcome;
+  }
+
+  /** Runs a trial, and repeats it with more time if the nodes may only have been slow. */
+  private Outcome awaitWithTimeForBacklog(Trial trial) throws IOException {
     Outcome outcome = awaitOnce(trial);
-    Run withoutKnown = outcome.run().without(anomaly -> weakOutcomes.containsKey(anomaly.kind()));
+    Run withoutKnown = withoutKnownWeaknesses(outcome);
     Optional<Trial> patient = TrialJudge.withTimeForBacklog(trial, withoutKnown);
     if (patient.isEmpty()) {
       return outcome;
@@ -343,16 +428,22 @@ public final class LadderClimb {
     Outcome withMoreTime = awaitOnce(patient.get());
     String kind = withoutKnown.gravestAnomaly().kind();
     if (withMoreTime.run().anomalies().stream().map(Anomaly::kind).anyMatch(kind::equals)) {
-      return outcome;
+      return withMoreTime.hasFailed() && !outcome.hasFailed() ? withMoreTime : outcome;
     }
     if (runner.isSimulated()) {
+      // The second run has continued the first one, and so proves that its data was only late.
+      unconfirmedRuns.confirm(outcome);
       caveats.add(
           "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
               .formatted(trial.test().get(TestOption.RECOVERY)));
     } else {
-      unrepeated.add(outcome);
+      unconfirmedRuns.add(outcome); // Real processes may have passed the second run by luck.
     }
     return withMoreTime;
+  }
+
+  private Run withoutKnownWeaknesses(Outcome outcome) {
+    return outcome.run().without(anomaly -> weakOutcomes.containsKey(anomaly.kind()));
   }
 
   private Outcome awaitOnce(Trial trial) throws IOException {

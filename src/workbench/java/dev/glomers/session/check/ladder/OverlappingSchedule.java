@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * its nodes during its recovery, so a read can never repair what a later read would have missed.
  *
  * <p>The trials compete for the processors, which a test of Maelstrom has to itself. A trial whose
- * nodes have missed a deadline therefore runs again alone, and only that run counts.
+ * nodes have missed a deadline therefore runs again alone, and that run is the trial's outcome. If
+ * the first run had wrong or missing data, it remains among the {@link UnconfirmedRuns}.
  *
  * <p>Only the thread that calls this class's methods changes its state.
  */
@@ -82,7 +83,12 @@ final class OverlappingSchedule implements TrialSchedule {
     }
     showFirstEvidence();
     Outcome alone = runAlone(trial, progress);
-    if (outcome.isIncorrect() && outcome.run().operations() > 0 && !alone.hasFailed()) {
+    boolean isKeptForReport =
+        outcome.run().anomalies().stream().anyMatch(UnconfirmedRuns::isWrongOrMissingData);
+    if (outcome.isIncorrect()
+        && outcome.run().operations() > 0
+        && !alone.hasFailed()
+        && !isKeptForReport) {
       Notice.print(
           "%s had the anomaly %s beside other tests, but not alone. Unless the machine was too busy, the node has a rare bug, which --search may find again."
               .formatted(trial.description(), outcome.run().gravestAnomaly().kind()));
@@ -97,6 +103,7 @@ final class OverlappingSchedule implements TrialSchedule {
   /** Stops all unfinished trials, runs one trial, and then starts the stopped trials again. */
   private Outcome runAlone(Trial trial, Progress progress) throws IOException {
     attemptsByTrial.remove(trial);
+    attemptsByTrial.values().forEach(Attempts::advance); // A short run may have decided its trial.
     List<Trial> unfinished =
         attemptsByTrial.values().stream()
             .filter(each -> !each.isFinished())

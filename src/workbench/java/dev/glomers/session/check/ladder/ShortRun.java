@@ -1,6 +1,7 @@
 package dev.glomers.session.check.ladder;
 
 import dev.glomers.session.check.ladder.Trial.Outcome;
+import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
@@ -66,6 +67,7 @@ final class ShortRun implements Trace {
     Run run = outcome.run();
     return outcome.isIncorrect()
         && (run.endedEarlyAt().isPresent()
+            || BusyMachine.hasWrongData(run)
             || AnomalyKinds.gravityOf(run.gravestAnomaly()) == Gravity.BROKEN_PROTOCOL);
   }
 }

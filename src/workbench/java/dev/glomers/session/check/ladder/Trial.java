@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -82,6 +83,11 @@ record Trial(String description, OfficialTest test, long seed) {
     /** Returns whether this run has the same kind of gravest anomaly as an invalid run. */
     boolean failsLike(Outcome other) {
       return !run.valid() && run.gravestAnomaly().kind().equals(other.run.gravestAnomaly().kind());
+    }
+
+    /** Returns a copy whose run has only the anomalies that a predicate selects. */
+    Outcome withOnly(Predicate<Anomaly> isKept) {
+      return new Outcome(trial, sweep, run.without(isKept.negate()), transcript, realRun);
     }
 
     boolean hasMessageTo(String dest) {

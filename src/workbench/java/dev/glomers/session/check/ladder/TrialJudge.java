@@ -4,6 +4,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
@@ -71,7 +72,7 @@ final class TrialJudge {
     boolean hadBacklog =
         trial.test().nemesis().contains(Fault.PARTITION.id())
             && run.operations() >= OPERATIONS_OF_LARGE_BACKLOG;
-    if (run.valid() || !hadBacklog || !mayOnlyBeSlow(run)) {
+    if (run.valid() || !hadBacklog || BusyMachine.hasWrongData(run) || !mayOnlyBeSlow(run)) {
       return Optional.empty();
     }
     return Optional.of(new Trial(trial.description(), withBacklogTime(trial.test()), trial.seed()));

@@ -13,7 +13,6 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.check.ladder.Trial.RealRun;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.nodes.SimulatedBeans;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -68,6 +67,7 @@ final class TrialRunner implements AutoCloseable {
   private final NodesUnderTest nodes;
   private final Ladder ladder;
   private final TrialJudge judge;
+  private final UnconfirmedRuns unconfirmedRuns = new UnconfirmedRuns();
   private final Queue<Path> logDirectories = new ConcurrentLinkedQueue<>();
 
   /** The run that shows a bounded loop of the simulated nodes, once a trial has found one. */
@@ -91,6 +91,11 @@ final class TrialRunner implements AutoCloseable {
 
   Ladder ladder() {
     return ladder;
+  }
+
+  /** Returns the record to which this runner adds each of its runs. */
+  UnconfirmedRuns unconfirmedRuns() {
+    return unconfirmedRuns;
   }
 
   boolean isSimulated() {
@@ -141,23 +146,28 @@ final class TrialRunner implements AutoCloseable {
    * @throws UserError if the run allows no verdict
    */
   Outcome run(Trial trial, Trace listener) throws IOException {
-    return run(trial, listener, UnaryOperator.identity());
+    Outcome outcome = run(trial, listener, UnaryOperator.identity());
+    unconfirmedRuns.addFullRun(outcome);
+    return outcome;
   }
 
   /** Runs a trial of real processes as a {@link ShortRun}. */
   Outcome runShort(Trial trial, Trace listener) throws IOException {
-    return run(
-        trial,
-        listener,
-        simulation ->
-            simulation
-                .recovering(ShortRun.RECOVERY)
-                .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS));
+    Outcome outcome =
+        run(
+            trial,
+            listener,
+            simulation ->
+                simulation
+                    .recovering(ShortRun.RECOVERY)
+                    .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS));
+    unconfirmedRuns.addShortRun(outcome);
+    return outcome;
   }
 
   private Outcome run(Trial trial, Trace listener, UnaryOperator<Simulation> adjustRealRun)
       throws IOException {
-    if (nodes instanceof RealProcesses processes) {
+    if (nodes instanceof NodesUnderTest.Real processes) {
       Predicate<String> isFatalKind = AnomalyKinds.failuresOf(trial.test().workload());
       return runProcesses(
           processes,
@@ -178,10 +188,13 @@ final class TrialRunner implements AutoCloseable {
     if (run.endedEarlyAt().isPresent()) {
       // No command repeats an early end, but a lower time limit gives the same beginning.
       Trial beginning = trial.lasting((int) run.endedEarlyAt().get().toSeconds() + 1);
-      Outcome outcome = runSimulated(beginning, listener, /* mayEndEarly= */ false);
-      return outcome.hasFailed()
-          ? outcome
-          : runSimulated(trial, listener, /* mayEndEarly= */ false);
+      for (Trial repetition : List.of(beginning, trial)) {
+        Outcome outcome = runSimulated(repetition, listener, /* mayEndEarly= */ false);
+        if (outcome.hasFailed()) {
+          return outcome;
+        }
+      }
+      // The nodes depend on something that no seed controls, so only this run has their failure.
     }
     return Outcome.of(
         trial,
@@ -265,7 +278,10 @@ final class TrialRunner implements AutoCloseable {
 
   /** A real run cannot be repeated, so all that a report may need is recorded at once. */
   private Outcome runProcesses(
-      RealProcesses processes, UnaryOperator<Simulation> adjustment, Trial trial, Trace listener)
+      NodesUnderTest.Real processes,
+      UnaryOperator<Simulation> adjustment,
+      Trial trial,
+      Trace listener)
       throws IOException {
     Transcript transcript = new Transcript();
     Sweep sweep = newSweep(trial.test());
@@ -321,7 +337,7 @@ final class TrialRunner implements AutoCloseable {
         && !run.valid()
         && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
         && exited.exitStatus() != 0
-        && ((RealProcesses) nodes).exitsWithoutInput()) {
+        && ((NodesUnderTest.Real) nodes).exitsWithoutInput()) {
       String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
       throw new BuildFailure(
           "the program cannot start, whatever it receives. %s. %s"

@@ -8,7 +8,8 @@
  *
  * <p>{@link dev.glomers.session.check.ladder.LadderClimb} goes through these trials until one
  * fails. A {@code TrialSchedule} decides when each trial starts, the {@code TrialRunner} runs it,
- * and the {@code TrialJudge} decides which of its anomalies count. {@code FailureExplainer} then
+ * and the {@code TrialJudge} decides which of its anomalies count. {@code UnconfirmedRuns} keeps
+ * each run with wrong or missing data that a repetition has replaced. {@code FailureExplainer} then
  * makes a {@code Finding} of a failure or a weakness.
  */
 package dev.glomers.session.check.ladder;
