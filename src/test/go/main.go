@@ -40,8 +40,10 @@ var behaviors = map[string]func(*Node){
 	"early-timer":   impatientBroadcast,
 	"wrapping-ids":  wrappingIDs,
 
-	// Nodes whose handlers share state. Only the first is correct.
+	// Nodes whose handlers share state. Only the first three are correct.
 	"spinlock":          issueIDs((*sequence).spinAndCollect),
+	"large-frame":       issueIDs((*sequence).viaLargeFrame),
+	"pending-request":   issueIDs((*sequence).viaLeafAndLargeFrame),
 	"read-after-unlock": issueIDs((*sequence).readAfterUnlock),
 	"load-then-store":   issueIDs((*sequence).loadThenStore),
 	"escaping-map":      escapingMap,

@@ -2,6 +2,7 @@ package main
 
 import (
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 )
@@ -56,4 +57,30 @@ func escapingMap(n *Node) {
 		state["count"]++
 		return Body{"id": []any{state["count"], state}}
 	}
+}
+
+// viaLargeFrame is correct. It calls a function whose frame exceeds the stack of a new goroutine.
+func (s *sequence) viaLargeFrame() int64 {
+	return s.nextInLargeFrame()
+}
+
+// viaLeafAndLargeFrame is correct. A request for preemption before its first call finds no stack
+// check in the callee, and stays pending until the indirect call of the function with a large frame.
+func (s *sequence) viaLeafAndLargeFrame() int64 {
+	return withoutStackCheck((*sequence).nextInLargeFrame)(s)
+}
+
+//go:noinline
+func withoutStackCheck(next func(*sequence) int64) func(*sequence) int64 {
+	return next
+}
+
+//go:noinline
+func (s *sequence) nextInLargeFrame() int64 {
+	var scratch [4096]int64
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.count++
+	scratch[s.count%4096] = s.count
+	return slices.Max(scratch[:])
 }

@@ -286,9 +286,10 @@ class WasmPlatformTest {
         .toList();
   }
 
-  @Test
-  void correctNodeWithstandsInterleaving() throws IOException {
-    Run run = simulation(INTERLEAVED_IDS, shared("spinlock")).run(1);
+  @ParameterizedTest
+  @ValueSource(strings = {"spinlock", "large-frame", "pending-request"})
+  void correctNodeWithstandsInterleaving(String behavior) throws IOException {
+    Run run = simulation(INTERLEAVED_IDS, shared(behavior)).run(1);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.effects()).containsKey("interleaving: preempted");
   }

@@ -32,7 +32,8 @@ import java.util.regex.Pattern;
  *
  * <ul>
  *   <li>Before an ordinary call, the code may request a preemption as {@link GoPreemption} does.
- *       The callee's stack check then suspends the goroutine.
+ *       The callee's {@link GoStackCheck} then suspends the goroutine. If the callee has no check,
+ *       the request stays pending until the next one, as a request of Go's own scheduler does.
  *   <li>After an operation on a lock or an atomic variable, the next stack check may come too late.
  *       The code therefore calls {@code morestack} itself, as a failed stack check does, and passes
  *       the return address of the call that has just ended. Go can resume a goroutine at that

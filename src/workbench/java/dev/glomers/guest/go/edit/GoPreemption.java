@@ -2,8 +2,8 @@ package dev.glomers.guest.go.edit;
 
 import static dev.glomers.guest.go.edit.GoAbi.ALIGN_4;
 import static dev.glomers.guest.go.edit.GoAbi.ALIGN_8;
-import static dev.glomers.guest.go.edit.GoAbi.CACHED_STACK_POINTER;
 import static dev.glomers.guest.go.edit.GoAbi.G;
+import static dev.glomers.guest.go.edit.GoStackCheck.STACKGUARD_OFFSET_IN_G;
 import static dev.glomers.guest.wasm.binary.Opcodes.BR_IF;
 import static dev.glomers.guest.wasm.binary.Opcodes.CALL;
 import static dev.glomers.guest.wasm.binary.Opcodes.DROP;
@@ -16,7 +16,6 @@ import static dev.glomers.guest.wasm.binary.Opcodes.I32_ADD;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_CONST;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_EQ;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_GE_U;
-import static dev.glomers.guest.wasm.binary.Opcodes.I32_LE_U;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_LOAD;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_MUL;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_SHR_U;
@@ -34,16 +33,15 @@ import dev.glomers.guest.wasm.binary.ByteOutput;
 import dev.glomers.guest.wasm.binary.WasmBinary;
 import dev.glomers.guest.wasm.binary.WasmFunction;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
  * Adds seeded preemption of goroutines to a Go module. In WebAssembly, Go switches goroutines only
  * when one of them blocks, which hides data races.
  *
- * <p>Most Go functions begin by comparing the stack pointer with the field {@code stackguard0} of
- * the running goroutine. Natively, Go's scheduler preempts a goroutine by writing a special value
- * to that field. This class inserts code before the comparison that does the same at random:
+ * <p>Most Go functions begin with a {@link GoStackCheck}, which reads the field {@code stackguard0}
+ * of the running goroutine. Natively, Go's scheduler preempts a goroutine by writing a special
+ * value to that field. This class inserts code before the comparison that does the same at random:
  *
  * <pre>{@code
  * if threshold != 0 {
@@ -63,13 +61,9 @@ import java.util.regex.Pattern;
  * therefore confirms that the runtime's own code uses the same layout, whatever its version is.
  */
 final class GoPreemption {
-  private static final int STACKGUARD_OFFSET_IN_G = 16;
   private static final int M_OFFSET_IN_G = 48;
   private static final int G0_OFFSET_IN_M = 0;
   private static final long STACK_PREEMPT = -1314;
-
-  /** A larger frame would make the comparison with {@link #STACK_PREEMPT} overflow. */
-  private static final int MAX_FRAME_BYTES = 1024;
 
   /** The constants of a linear congruential generator, from Numerical Recipes. */
   private static final int MULTIPLIER = 1_664_525;
@@ -109,10 +103,8 @@ final class GoPreemption {
     return module.function("runtime.morestack").filter(GoPreemption::beginsByLoadingG0).isPresent()
         && module.function(GoInterleaving.MORESTACK).isPresent()
         && module.function("runtime.newstack").filter(GoPreemption::usesStackPreempt).isPresent()
-        && module
-            .function("runtime.main")
-            .filter(main -> findStackCheck(main).isPresent())
-            .isPresent();
+        && module.function("runtime.main").flatMap(GoStackCheck::find).isPresent()
+        && module.functions().stream().noneMatch(GoStackCheck::isUnknownIn);
   }
 
   /** Returns whether a function's first instructions load {@code g.m}, and then {@code m.g0}. */
@@ -134,11 +126,15 @@ final class GoPreemption {
     ByteOutput type = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 1, I32);
     int maybePreempt = module.addFunction(type, maybePreempt(random, count));
     for (WasmFunction function : module.functions()) {
+      Optional<GoStackCheck> check = GoStackCheck.find(function);
+      if (check.isEmpty()) {
+        continue;
+      }
+      check.get().preventWraparound(function);
       boolean isInsideUpdate = INSIDE_UPDATE.matcher(function.name()).lookingAt();
       if (isInsideUpdate || !UNINTERESTING.matcher(function.name()).lookingAt()) {
-        ByteOutput request =
-            request(maybePreempt, threshold, isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES);
-        findStackCheck(function).ifPresent(offset -> function.insert(offset, request));
+        int rarity = isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES;
+        function.insert(check.get().position(), request(maybePreempt, threshold, rarity));
       }
     }
     GoInterleaving.addTo(module, maybePreempt, count);
@@ -183,21 +179,5 @@ final class GoPreemption {
         .bytes(GLOBAL_GET, count, I32_CONST, 1, I32_ADD, GLOBAL_SET, count)
         // return true
         .bytes(DROP, I32_CONST, 1, END);
-  }
-
-  /** Returns the position of a function's stack check, or empty if it has none that can preempt. */
-  private static OptionalInt findStackCheck(WasmFunction function) {
-    ByteInput in = GoPrologue.skip(function);
-    int position = in.position();
-    boolean loadsStackGuard =
-        in.skipIfNext(LOCAL_GET, CACHED_STACK_POINTER, GLOBAL_GET, G, I32_WRAP_I64)
-            && in.skipIfNext(I32_LOAD, ALIGN_4, STACKGUARD_OFFSET_IN_G);
-    if (!loadsStackGuard) {
-      return OptionalInt.empty();
-    }
-    boolean hasSmallFrame =
-        in.skipIfNext(I32_LE_U)
-            || (in.skipIfNext(I32_CONST) && in.readUnsigned() <= MAX_FRAME_BYTES);
-    return hasSmallFrame ? OptionalInt.of(position) : OptionalInt.empty();
   }
 }

@@ -30,10 +30,12 @@ public final class Opcodes {
   public static final int I32_EQ = 0x46;
   public static final int I32_LE_U = 0x4d;
   public static final int I32_GE_U = 0x4f;
+  public static final int I64_LE_U = 0x58;
   public static final int I32_ADD = 0x6a;
   public static final int I32_MUL = 0x6c;
   public static final int I32_OR = 0x72;
   public static final int I32_SHR_U = 0x76;
+  public static final int I64_ADD = 0x7c;
   public static final int I32_WRAP_I64 = 0xa7;
   public static final int I64_EXTEND_I32_U = 0xad;
   public static final int ATOMIC_PREFIX = 0xfe;
