@@ -30,12 +30,12 @@ final class WasmTiming {
   /** Rare preemptions keep a thread off the processor for long, and frequent ones mix finely. */
   private static final double MIN_PREEMPTION_PROBABILITY = 0.02;
 
-  private static final double MAX_PREEMPTION_PROBABILITY = 0.5;
+  static final double MAX_PREEMPTION_PROBABILITY = 0.5;
 
   /** Interleaving has far fewer points at which to switch threads, so it uses each more often. */
   private static final double MIN_INTERLEAVING_PROBABILITY = 0.3;
 
-  private static final double MAX_INTERLEAVING_PROBABILITY = 0.95;
+  static final double MAX_INTERLEAVING_PROBABILITY = 0.95;
 
   private final RandomGenerator random;
   private final long minSleepNanos;
