@@ -19,6 +19,10 @@ jobs:
           java-version: 17
           cache: maven
       - uses: ./.github/actions/test-tools
+      # With micromamba, .ci/run installs the versions of Go and Node.js for the long profile.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: bash .ci/run -Plong -Dexhaustive
 
   sweep:

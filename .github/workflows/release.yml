@@ -26,6 +26,10 @@ jobs:
             exit 1
           fi
       - uses: ./.github/actions/test-tools
+      # With micromamba, .ci/run installs the versions of Go and Node.js for the long profile.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: bash .ci/run -Plong
       - uses: actions/upload-artifact@v7
         with:
