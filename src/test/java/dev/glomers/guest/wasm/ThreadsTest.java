@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.guest.ToolVersions;
 import dev.glomers.guest.rust.RustModule;
 import dev.glomers.guest.wasm.engine.Engine;
 import dev.glomers.guest.wasm.engine.NodeJs;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the engine's threads with the guest in {@code src/test/wat/threads.wat}. */
@@ -109,6 +111,19 @@ class ThreadsTest {
     observations.addReport(result.observations());
     assertThat(result.outcome()).isEqualTo(Step.Outcome.TRAPPED);
     assertThat(observations.wouldSurvivePanic()).isTrue();
+  }
+
+  /** Node.js 24 switches stacks only with an option, which later versions do not need. */
+  @Test
+  @Tag("long")
+  @Requires(Tool.VERSIONS)
+  void oldestNodeJsThatIsAcceptedRunsThreads() throws IOException {
+    NodeJs oldest = NodeJs.of(ToolVersions.nodeJs("24").toString());
+    Step.Request count = new Step.Request(0, 1, 0, false, 1, 1, 1, Step.Mode.RUN, new byte[] {'c'});
+
+    try (Engine oldEngine = module.startEngine(oldest, List.of())) {
+      assertThat(oldEngine.step(count).stdout()).containsExactly(WHOLE_COUNT, GLOBAL_OF_MAIN);
+    }
   }
 
   @Test
