@@ -40,7 +40,7 @@ public final class ProjectFiles {
   /** Lists the files that tools have probably built or downloaded. */
   public static FileSnapshot products(Path root) throws IOException {
     FileSnapshot files = FileSnapshot.of(List.of(root), ProjectFiles::isIncidental);
-    sources(root, List.of()).files().forEach(files.stamps()::remove);
+    files.stamps().keySet().removeAll(sources(root, List.of()).stamps().keySet());
     return files;
   }
 

@@ -181,19 +181,19 @@ final class ScriptedProcesses implements NodesUnderTest.Real {
     }
 
     /** The first node has the bad data, and the second node is late. */
-    private Object read(int nodeIndex) {
+    private CompletableFuture<ReadOk> read(int nodeIndex) {
       List<Integer> listed = new ArrayList<>(values);
       if (nodeIndex == 0 && behavior.losesValue() && !listed.isEmpty()) {
         listed.remove(0);
       }
       if (phases.hasRecovered) {
         if (nodeIndex == 1 && behavior.isLate()) {
-          return new CompletableFuture<ReadOk>();
+          return new CompletableFuture<>();
         } else if (nodeIndex == 0 && behavior.inventsValue()) {
           listed.add(-1);
         }
       }
-      return new ReadOk(listed);
+      return CompletableFuture.completedFuture(new ReadOk(listed));
     }
   }
 }
