@@ -18,6 +18,7 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,11 @@ class ToolVersionsTest {
     WasmModule module = module(goVersion);
     NodeJs nodeJs = NodeJs.of(ToolVersions.nodeJs(nodeJsVersion).toString());
     assertThat(nodeJs.majorVersion()).hasToString(nodeJsVersion);
-    return new EnginePool(nodeJs, module, List.of(behavior));
+    // Other tests turn V8's optimizing compiler off, but the tuning options affect only that one.
+    List<String> tuning = new ArrayList<>(nodeJs.tuning());
+    tuning.remove("--liftoff-only");
+    NodeJs asForUsers = new NodeJs(nodeJs.program(), nodeJs.majorVersion(), tuning);
+    return new EnginePool(asForUsers, module, List.of(behavior));
   }
 
   /** Returns a test of one node whose handlers overlap, under a fault that never ends. */
