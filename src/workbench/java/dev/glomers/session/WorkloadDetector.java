@@ -9,14 +9,18 @@ import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Notice;
 import dev.glomers.workload.AnomalyKind;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,15 +77,24 @@ public final class WorkloadDetector {
   private static final Pattern CRASH_REPLY =
       Pattern.compile("\"code\":" + ErrorCode.CRASH.code() + "\\b");
 
+  /** Matches the type of a client's request other than {@code init}. */
+  private static final Pattern TYPE = Pattern.compile("\"type\":\"(?!init\")(\\w+)\"");
+
   /**
    * The outcome of probing the program with one workload.
    *
    * @param implemented whether the replies matched all patterns of the workload
    * @param crashed whether a node crashed, which leaves open whether it implements the workload
+   * @param complaint the words with which a node exited, if they name a request; see {@link
+   *     #complaintOf}
    * @param nodesStarted whether all nodes acknowledged {@code init} in time
    */
   private record Probe(
-      OfficialTest test, boolean implemented, boolean crashed, boolean nodesStarted) {}
+      OfficialTest test,
+      boolean implemented,
+      boolean crashed,
+      Set<String> complaint,
+      boolean nodesStarted) {}
 
   /**
    * How a program has reacted to the requests of some parts. It has ignored or refused the requests
@@ -109,11 +122,38 @@ public final class WorkloadDetector {
       Probe probe = probesByWorkload.get(part.tests().get(0).workload());
       if (probe != null && probe.implemented) {
         reactions.answered.add(part);
-      } else if (probe == null || probe.crashed) {
+      } else if (probe == null || (probe.crashed && !isRefusal(probe, probesByWorkload.values()))) {
         reactions.crashed.add(part);
       }
     }
     return reactions;
+  }
+
+  /**
+   * Returns whether a crash is only the way in which a program refuses an unknown request, as
+   * Maelstrom's Go library does. The program then exits with the same words on another workload.
+   */
+  private static boolean isRefusal(Probe crash, Collection<Probe> all) {
+    return !crash.complaint.isEmpty()
+        && all.stream().filter(probe -> probe.complaint.equals(crash.complaint)).count() > 1;
+  }
+
+  /**
+   * Returns the lines with which a node exited, without what differs between requests: their types,
+   * numbers and JSON objects. The result is empty unless the node's error names one of the types.
+   */
+  private static Set<String> complaintOf(Run run, Set<String> requestTypes) {
+    String anyType = "\\b(" + String.join("|", requestTypes) + ")\\b";
+    for (Anomaly anomaly : run.anomalies()) {
+      if (anomaly.evidence() instanceof ProtocolViolation.Exited exited
+          && !requestTypes.isEmpty()
+          && Pattern.compile(anyType).matcher(exited.stderr().headline()).find()) {
+        return Stream.concat(Stream.of(exited.stderr().headline()), exited.details().stream())
+            .map(line -> line.replaceAll("[{].*|\\d+|" + anyType, ""))
+            .collect(Collectors.toSet());
+      }
+    }
+    return Set.of();
   }
 
   /**
@@ -178,6 +218,7 @@ public final class WorkloadDetector {
     List<Pattern> unmatched =
         new ArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
     AtomicBoolean hasReportedCrash = new AtomicBoolean();
+    Set<String> requestTypes = new HashSet<>();
     Trace replyMatcher =
         new Trace() {
           @Override
@@ -186,6 +227,10 @@ public final class WorkloadDetector {
               String reply = packet.body().replace(" ", "");
               unmatched.removeIf(pattern -> pattern.matcher(reply).find());
               hasReportedCrash.compareAndSet(false, CRASH_REPLY.matcher(reply).find());
+            } else if (Packet.isClient(packet.src())) {
+              TYPE.matcher(packet.body())
+                  .results()
+                  .forEach(type -> requestTypes.add(type.group(1)));
             }
           }
         };
@@ -194,6 +239,7 @@ public final class WorkloadDetector {
     boolean crashed =
         hasReportedCrash.get()
             || CRASHES.stream().anyMatch(kind -> run.anomalies().stream().anyMatch(kind::matches));
-    return new Probe(test, unmatched.isEmpty(), crashed, nodesStarted);
+    return new Probe(
+        test, unmatched.isEmpty(), crashed, complaintOf(run, requestTypes), nodesStarted);
   }
 }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +35,7 @@ class ProjectTest {
   }
 
   private Project open() throws IOException {
-    return new Project(root, "1", (program, open) -> Set.of(), notice -> {});
+    return new Project(root, "1", (program, open) -> Discovery.Probe.NOTHING, notice -> {});
   }
 
   private String describe(UserProgram program) {
@@ -299,7 +298,8 @@ class ProjectTest {
   @Test
   void packageIsSourceBesideStoredRuns() throws IOException {
     Path source = write("store/__init__.py", "");
-    Path run = write("store/echo/today/node-logs/n0.txt", "").getParent().getParent();
+    Path run =
+        write("store/echo/20260101T120000.000Z/node-logs/n0.txt", "").getParent().getParent();
     Files.createSymbolicLink(root.resolve("store/latest"), run);
 
     assertThat(sources()).containsExactly(source);

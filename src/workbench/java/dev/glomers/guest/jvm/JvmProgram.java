@@ -1,6 +1,7 @@
 package dev.glomers.guest.jvm;
 
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,9 +60,9 @@ public final class JvmProgram {
   /**
    * A script that starts the program. Maelstrom can run that script too.
    *
-   * @param classPath the jars and the directories from which the program loads its classes
+   * @param hash covers the class path, and is empty if the classes changed while they were copied
    */
-  public record Launcher(Path script, List<Path> classPath) {}
+  public record Launcher(Path script, Optional<String> hash) {}
 
   /**
    * Builds the program and its launcher.
@@ -78,13 +79,21 @@ public final class JvmProgram {
       new ClassReader(bytes.array()).accept(type, ClassReader.SKIP_CODE);
       if (String.valueOf(source.getFileName()).equals(type.sourceFile) && hasMainMethod(type)) {
         String name = type.name.replace('/', '.');
-        Path script =
-            new JvmLauncher(compiled.java(), module.outputDirectory().resolve(name))
-                .write(compiled.classPath(), name, arguments);
-        return new Launcher(script, compiled.classPath());
+        return writeLauncher(compiled, name, arguments);
       }
     }
     throw new UserError("the build has compiled no main method from " + source.getFileName());
+  }
+
+  private Launcher writeLauncher(
+      JvmModule.Compiled compiled, String mainClass, List<String> arguments) throws IOException {
+    FileSnapshot before = FileSnapshot.of(compiled.classPath(), unused -> false);
+    String hash = compiled.java() + before.hash();
+    Path script =
+        new JvmLauncher(compiled.java(), module.outputDirectory().resolve(mainClass))
+            .write(compiled.classPath(), mainClass, arguments);
+    boolean isStable = FileSnapshot.of(compiled.classPath(), unused -> false).equals(before);
+    return new Launcher(script, isStable ? Optional.of(hash) : Optional.empty());
   }
 
   /** A class with a shorter name comes first, so a companion object comes after its class. */

@@ -16,7 +16,6 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +74,7 @@ public final class RealProcesses implements NodesUnderTest.Real {
     if (source.isPresent()) {
       JvmProgram.Launcher launcher = ProgramBuilder.buildLauncher(program, source.get());
       file = launcher.script();
-      buildHash = Optional.of(FileSnapshot.of(launcher.classPath(), unused -> false).hash());
+      buildHash = launcher.hash();
     } else if (file.toString().endsWith(".jar")
         && Files.isRegularFile(file)
         && !Executables.firstLine(file).startsWith("#!")) {

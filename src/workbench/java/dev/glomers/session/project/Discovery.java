@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Guesses the programs of the parts that the user's keys leave open. It has two sources of
@@ -20,15 +21,20 @@ import java.util.function.Predicate;
 public final class Discovery {
   /** Runs a program to see which challenges it answers. */
   public interface Prober {
-    /** Returns those of some challenges, given by their numbers, that a program answers. */
-    Set<String> probe(UserProgram program, List<String> challenges) throws IOException;
+    /** Tries a program with the requests of some challenges, given by their numbers. */
+    Probe probe(UserProgram program, List<String> challenges) throws IOException;
+  }
+
+  /** The challenges that a program has answered, and the others on which it has crashed. */
+  public record Probe(Set<String> answered, Set<String> crashed) {
+    public static final Probe NOTHING = new Probe(Set.of(), Set.of());
   }
 
   private final ProjectFile usersKeys;
   private final List<UserProgram> nodes;
   private final Prober prober;
   private final ProgramNames names;
-  private final Map<UserProgram, Set<String>> answeredChallenges = new HashMap<>();
+  private final Map<UserProgram, Probe> probes = new HashMap<>();
 
   Discovery(ProjectFile usersKeys, List<UserProgram> nodes, Prober prober) {
     this.usersKeys = usersKeys;
@@ -51,18 +57,18 @@ public final class Discovery {
 
   /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
   void verify(UserProgram node, String challenge) throws IOException {
-    if (!answeredChallenges.containsKey(node) && prober.probe(node, List.of(challenge)).isEmpty()) {
+    if (!probes.containsKey(node) && prober.probe(node, List.of(challenge)).equals(Probe.NOTHING)) {
       probe(node::equals);
     }
-    if (!answers(node, challenge) && !answersNothing(node)) {
+    if (answersOnlyOthers(node, challenge)) {
       probeAll();
     }
   }
 
   private void probe(Predicate<UserProgram> isSelected) throws IOException {
     for (UserProgram node : nodes) {
-      if (isSelected.test(node) && !answeredChallenges.containsKey(node)) {
-        answeredChallenges.put(node, prober.probe(node, Course.challenges()));
+      if (isSelected.test(node) && !probes.containsKey(node)) {
+        probes.put(node, prober.probe(node, Course.challenges()));
       }
     }
   }
@@ -87,48 +93,70 @@ public final class Discovery {
     return guesses;
   }
 
-  /** Prefers the nodes that are named for a challenge, and then those without any such name. */
+  /** Prefers the nodes that are named for a challenge, then those that answer it, then a crash. */
   private List<UserProgram> candidatesFor(String challenge) {
     List<UserProgram> named = select(node -> isNamedFor(node, challenge));
     if (names.assign(Course.lessonsOf(challenge), named).containsKey(firstPartOf(challenge))) {
       return named;
     }
-    List<UserProgram> candidates =
-        select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node)));
-    return candidates.isEmpty() ? select(node -> answers(node, challenge)) : candidates;
+    return Stream.of(
+            select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node))),
+            select(node -> answers(node, challenge)),
+            select(node -> crashes(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
+        .filter(candidates -> !candidates.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /**
    * Returns whether a node's path names a challenge, and the node's probe has not refuted that. A
-   * node that does not answer its challenge is usually unfinished, and may still answer the
-   * challenge from which it was copied. It is misnamed only if it answers a vacant challenge.
+   * node that ignores its challenge is usually unfinished, and may still answer the challenge from
+   * which it was copied. It is misnamed only if it answers a challenge that has no other node, and
+   * if its path does not place it in a series of parts whose other programs are rightly named.
    */
   private boolean isNamedFor(UserProgram node, String challenge) {
-    return names.namesChallenge(node, challenge)
-        && (answers(node, challenge) || answersOf(node).stream().noneMatch(this::isVacant));
+    if (!names.namesChallenge(node, challenge) || !answersOnlyOthers(node, challenge)) {
+      return names.namesChallenge(node, challenge);
+    }
+    boolean isInSeries =
+        names.namesPart(node, Course.lessonsOf(challenge))
+            && nodes.stream()
+                .anyMatch(
+                    other -> names.namesChallenge(other, challenge) && answers(other, challenge));
+    return isInSeries || probeOf(node).answered().stream().allMatch(this::hasEvidentNode);
   }
 
-  private boolean isVacant(String challenge) {
-    return !usersKeys.assigns(firstPartOf(challenge))
-        && select(node -> names.namesChallenge(node, challenge)).stream()
-            .noneMatch(node -> answers(node, challenge) || answersNothing(node));
+  private boolean hasEvidentNode(String challenge) {
+    return usersKeys.assigns(firstPartOf(challenge))
+        || nodes.stream()
+            .anyMatch(
+                node ->
+                    names.namesChallenge(node, challenge)
+                        ? !answersOnlyOthers(node, challenge)
+                        : answers(node, challenge) && !names.namesAnyChallenge(node));
   }
 
   private boolean isNamed(UserProgram node) {
     return Course.challenges().stream().anyMatch(challenge -> isNamedFor(node, challenge));
   }
 
-  private Set<String> answersOf(UserProgram node) {
-    return answeredChallenges.getOrDefault(node, Set.of());
+  private Probe probeOf(UserProgram node) {
+    return probes.getOrDefault(node, Probe.NOTHING);
   }
 
   private boolean answers(UserProgram node, String challenge) {
-    return answersOf(node).contains(challenge);
+    return probeOf(node).answered().contains(challenge);
   }
 
-  /** Returns whether no answer of a node is known, which also holds before its probe. */
-  private boolean answersNothing(UserProgram node) {
-    return answersOf(node).isEmpty();
+  private boolean crashes(UserProgram node, String challenge) {
+    return probeOf(node).crashed().contains(challenge);
+  }
+
+  /** A crash is no proof that a node solves another challenge. */
+  private boolean answersOnlyOthers(UserProgram node, String challenge) {
+    return !probeOf(node).answered().isEmpty()
+        && !answers(node, challenge)
+        && !crashes(node, challenge);
   }
 
   private List<UserProgram> select(Predicate<UserProgram> condition) {
@@ -143,7 +171,7 @@ public final class Discovery {
   boolean mayBeFor(UserProgram program, String challenge) {
     return isNamedFor(program, challenge)
         || answers(program, challenge)
-        || (!isNamed(program) && answersNothing(program));
+        || (!isNamed(program) && probeOf(program).answered().isEmpty());
   }
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */

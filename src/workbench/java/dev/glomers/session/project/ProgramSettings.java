@@ -6,12 +6,12 @@ import dev.glomers.support.installation.CommandPath;
 import dev.glomers.support.text.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,14 +153,13 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     return values.toString();
   }
 
-  /** Returns the absolute paths of the program, and of the files that its arguments name. */
-  public List<Path> namedPaths() {
-    List<Path> paths = new ArrayList<>();
-    for (UserProgram program : program().stream().toList()) {
-      paths.add(program.path());
-      program.arguments().stream().map(Path::of).filter(Files::isRegularFile).forEach(paths::add);
-    }
-    return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+  /** Returns the files and directories that the arguments name, also within a class path. */
+  public List<Path> pathsInArguments() {
+    return program().map(UserProgram::arguments).orElse(List.of()).stream()
+        .flatMap(argument -> Stream.of(argument.split("[:=]", -1)))
+        .map(word -> Path.of(word.replaceFirst("/[*]$", "")))
+        .filter(Path::isAbsolute)
+        .toList();
   }
 
   /** Returns whether other settings build and start the same program in the same way. */

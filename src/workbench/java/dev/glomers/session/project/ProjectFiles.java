@@ -53,7 +53,9 @@ public final class ProjectFiles {
     List<Path> tops = new ArrayList<>(List.of(root));
     List<Path> products = new ArrayList<>();
     for (ProgramSettings program : programs) {
-      (program.buildCommand().isEmpty() ? tops : products).addAll(program.namedPaths());
+      List<Path> named = program.buildCommand().isEmpty() ? tops : products;
+      program.program().ifPresent(each -> named.add(each.path().toAbsolutePath().normalize()));
+      program.pathsInArguments().stream().filter(Files::isRegularFile).forEach(named::add);
     }
     // A script that a program with a build names may be source, but an executable is not.
     products.removeIf(path -> FileSnapshot.readStart(path).indexOf(0) < 0);
@@ -76,9 +78,14 @@ public final class ProjectFiles {
     return INCIDENTAL.matcher(nameOf(path)).matches() || isRun(path);
   }
 
-  /** Returns whether a directory holds a run that Maelstrom or {@code glomers test} has stored. */
+  /** Returns whether a path leads to a run that Maelstrom or {@code glomers test} has stored. */
   private static boolean isRun(Path path) {
-    return Files.isDirectory(path.resolve("node-logs"));
+    try {
+      return Files.isDirectory(path.resolve("node-logs"))
+          && nameOf(path.toRealPath()).matches("\\d{8}T\\d{6}.*");
+    } catch (IOException deleted) {
+      return false;
+    }
   }
 
   /** A package may well have a name such as {@code build}. */

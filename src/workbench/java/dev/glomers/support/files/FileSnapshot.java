@@ -1,5 +1,6 @@
 package dev.glomers.support.files;
 
+import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,9 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
   private static final String STAMP = "unix:size,lastModifiedTime,ctime,mode";
 
   /** The stamp of a larger file stands in for its content. */
-  private static final int MAX_READ_BYTES = 1 << 20;
+  private static final int MAX_HASHED_BYTES = 1 << 27;
+
+  private static final int MAX_TEXT_BYTES = 1 << 20;
 
   /** Lists the files at or below some paths, without the files and trees that a filter skips. */
   public static FileSnapshot of(List<Path> tops, Predicate<Path> isSkipped) throws IOException {
@@ -46,6 +49,7 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
+              Tasks.throwIfCanceled();
               return path.equals(top) || !isSkipped.test(path)
                   ? FileVisitResult.CONTINUE
                   : FileVisitResult.SKIP_SUBTREE;
@@ -94,19 +98,21 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
   /** Returns a hash of the path, the present content and the permissions of one of the files. */
   public String hashOf(Path file) {
     Map<String, Object> stamp = new TreeMap<>(Objects.requireNonNull(stamps.get(file)));
-    byte[] start = readStartAsBytes(file);
-    boolean isWhole = Objects.equals(stamp.get("size"), (long) start.length);
-    return Sha256.of(file + Sha256.of(start) + (isWhole ? stamp.get("mode") : stamp));
+    Tasks.throwIfCanceled();
+    if (stamp.get("size") instanceof Long size && size > MAX_HASHED_BYTES) {
+      return Sha256.of(file + " " + stamp);
+    }
+    return Sha256.of(file + Sha256.of(read(file, MAX_HASHED_BYTES)) + stamp.get("mode"));
   }
 
   /** Returns the first megabyte of a file, or an empty text if the file cannot be read. */
   public static String readStart(Path file) {
-    return new String(readStartAsBytes(file), StandardCharsets.UTF_8);
+    return new String(read(file, MAX_TEXT_BYTES), StandardCharsets.UTF_8);
   }
 
-  private static byte[] readStartAsBytes(Path file) {
+  private static byte[] read(Path file, int maxBytes) {
     try (InputStream in = Files.newInputStream(file)) {
-      return in.readNBytes(MAX_READ_BYTES);
+      return in.readNBytes(maxBytes);
     } catch (IOException unreadable) {
       return new byte[0];
     }

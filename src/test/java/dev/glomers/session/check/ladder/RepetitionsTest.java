@@ -151,6 +151,20 @@ class RepetitionsTest {
   }
 
   @Test
+  void lossWithFewerNodesIsAWeaknessIfItsRepetitionHasNoVerdict() throws IOException {
+    PartResult result =
+        check(
+            run -> {
+              if (hasFewerNodes(run) && run.seed() == 2) {
+                throw new UserError("this machine is busy");
+              }
+              return hasFewerNodes(run) && run.seed() == 1 ? LOSES_A_VALUE : CORRECT;
+            });
+
+    assertThat(((PartResult.Passed) result).isWeak()).isTrue();
+  }
+
+  @Test
   void lossInOneRunWithFewerNodesIsAWeakness() throws IOException {
     PartResult result =
         check(run -> hasFewerNodes(run) && run.seed() == 1 ? LOSES_A_VALUE : CORRECT);

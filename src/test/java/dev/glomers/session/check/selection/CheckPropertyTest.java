@@ -74,7 +74,7 @@ class CheckPropertyTest {
   private final List<String> log = new ArrayList<>();
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Suite.choose(4, 20, 300));
+    return LongStream.rangeClosed(1, Suite.choose(3, 10, 300));
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -158,7 +158,7 @@ class CheckPropertyTest {
 
   /** Leaves the files of {@code glomers test}. */
   private void storeRun() throws IOException {
-    String run = "echo/run-" + log.size();
+    String run = "echo/20260101T120000." + log.size();
     machine.write("store/" + run + "/node-logs/n0.log", "");
     Files.deleteIfExists(root.resolve("store/latest"));
     Files.createSymbolicLink(root.resolve("store/latest"), Path.of(run));

@@ -145,7 +145,15 @@ class CheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dist/main.py", "store/a.py", ".env", "a.md", "node_modules/a/index.js"})
+  @ValueSource(
+      strings = {
+        "dist/main.py",
+        "store/a.py",
+        ".env",
+        "a.md",
+        "src/node-logs/a.py",
+        "node_modules/a/index.js"
+      })
   void everyFileOfTheProjectCountsForAScript(String library) throws IOException {
     machine.write(FILE, "1.bin=node.py");
     machine.writeScript("node.py", "solves:1 reads:" + library);
@@ -157,9 +165,30 @@ class CheckTest {
   }
 
   @Test
+  void directoryThatAnArgumentNamesCountsOutsideTheProject(@TempDir Path classes)
+      throws IOException {
+    Path program = Files.writeString(classes.resolve("Main"), "solves:1");
+    machine.write(FILE, "1.bin=node.py\n1.args=-cp " + classes);
+    machine.writeScript("node.py", "reads:" + program);
+    machine.check("");
+    Files.writeString(program, "BUG");
+
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED");
+  }
+
+  @Test
+  void buildThatWritesTheSameLargeProgramKeepsItsPass() throws IOException {
+    machine.write(FILE, "1.build=cp node.txt node\n1.bin=node");
+    machine.write("node.txt", "solves:1" + " ".repeat(2 << 20));
+    machine.check("");
+
+    assertThat(printed(machine.check(""))).contains("1-echo (passed) ");
+  }
+
+  @Test
   void storedRunsAndCommitsKeepAPass() throws IOException {
     passEverythingInPython();
-    machine.write("store/echo/today/node-logs/n0.log", "");
+    machine.write("store/echo/20260101T120000.000Z/node-logs/n0.log", "");
     machine.write(".git/index", "");
     machine.check("");
 

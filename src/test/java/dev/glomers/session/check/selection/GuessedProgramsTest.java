@@ -197,6 +197,23 @@ class GuessedProgramsTest {
     assertThat(outputOf("3b")).contains("FAILED 3b:");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"solves:1 dies:3", "solves:1"})
+  void brokenProgramIsNotReplacedByThatOfAnEarlierPart(String words) throws IOException {
+    machine.writeGoNode("3b-broadcast", "solves:3b solves:3c");
+    machine.writeGoNode("3c-broadcast", words);
+
+    assertThat(outputOf("3c")).contains("FAILED 3c:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "unique-ids"})
+  void programKeepsThePartOnWhichItCrashes(String directory) throws IOException {
+    machine.writeGoNode(directory, "solves:1 dies:2");
+
+    assertThat(outputOf("all")).contains("FAILED 2:");
+  }
+
   @Test
   void offeredLineHasTheNumberOfThePartThatNeedsAProgram() throws IOException {
     machine.writeScript("broadcast.py", "solves:3a");

@@ -190,8 +190,12 @@ public final class LadderClimb {
             .distinct()
             .toList();
     for (Trial trial : trials) {
-      unconfirmedRuns.confirm(
-          awaitOnce(new Trial(trial.description(), trial.test(), trial.seed() + 1)));
+      try {
+        unconfirmedRuns.confirm(
+            awaitOnce(new Trial(trial.description(), trial.test(), trial.seed() + 1)));
+      } catch (UserError noVerdict) {
+        Tasks.throwIfCanceled(); // Otherwise, the first run simply stays unconfirmed.
+      }
     }
   }
 

@@ -37,8 +37,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -68,7 +66,9 @@ final class TrialRunner implements AutoCloseable {
   private final Ladder ladder;
   private final TrialJudge judge;
   private final UnconfirmedRuns unconfirmedRuns = new UnconfirmedRuns();
-  private final Queue<Path> logDirectories = new ConcurrentLinkedQueue<>();
+
+  /** Owns the logs of real processes. */
+  private final CleanupScope scope;
 
   /** The run that shows a bounded loop of the simulated nodes, once a trial has found one. */
   private Optional<Outcome> busyLoop = Optional.empty();
@@ -87,6 +87,7 @@ final class TrialRunner implements AutoCloseable {
             .build();
     ladder = new Ladder(part, isSimulated(), nodes.canBePreempted());
     judge = new TrialJudge(part, ladder);
+    scope = CleanupScope.open();
   }
 
   Ladder ladder() {
@@ -287,8 +288,7 @@ final class TrialRunner implements AutoCloseable {
     Sweep sweep = newSweep(trial.test());
     Trace trace = Trace.all(CANCELLATION, transcript, listener);
     Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
-    Path logDirectory = CleanupScope.open().newDirectory();
-    logDirectories.add(logDirectory);
+    Path logDirectory = scope.newDirectory();
     Run run;
     // A log that cannot be written must not affect the verdict.
     try (NodeLogs logs = new NodeLogs(logDirectory, MAX_LOG_BYTES_PER_NODE, (file, e) -> {})) {
@@ -320,10 +320,8 @@ final class TrialRunner implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    for (Path directory : logDirectories) {
-      Directories.deleteTree(directory);
-    }
+  public void close() {
+    scope.close();
   }
 
   /**

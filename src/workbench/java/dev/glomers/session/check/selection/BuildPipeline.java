@@ -128,7 +128,9 @@ final class BuildPipeline implements AutoCloseable {
         "using real processes, which are slower and allow no search, replay or source lines, because "
             + limit);
     lookahead.cancel();
-    return judge.judge(builds.beansForProcesses(part));
+    try (NodesUnderTest launcher = builds.beansForProcesses(part)) {
+      return judge.judge(launcher);
+    }
   }
 
   /**

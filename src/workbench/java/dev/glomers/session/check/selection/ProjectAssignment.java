@@ -3,8 +3,10 @@ package dev.glomers.session.check.selection;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.Discovery.Probe;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
@@ -15,7 +17,6 @@ import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.installation.CommandPath;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -64,20 +65,23 @@ final class ProjectAssignment implements Assignment {
     project.saveGuesses();
   }
 
-  private Set<String> probe(UserProgram program, List<String> challenges) throws IOException {
+  private Probe probe(UserProgram program, List<String> challenges) throws IOException {
     List<Part> parts = new ArrayList<>(request.course());
     parts.removeIf(part -> !challenges.contains(Course.challengeOf(part)));
     probedNodes.add(program);
     try {
-      return pipeline.probe(program, parts).answered().stream()
-          .map(Course::challengeOf)
-          .collect(Collectors.toSet());
+      Reactions reactions = pipeline.probe(program, parts);
+      return new Probe(challengesOf(reactions.answered()), challengesOf(reactions.crashed()));
     } catch (UserError e) {
       // One broken program must not hide the others.
       notices.accept("cannot tell what %s answers: %s".formatted(program.name(), e.getMessage()));
       brokenNodes.add(program);
-      return Set.of();
+      return Probe.NOTHING;
     }
+  }
+
+  private static Set<String> challengesOf(List<Part> parts) {
+    return parts.stream().map(Course::challengeOf).collect(Collectors.toSet());
   }
 
   @Override
@@ -165,12 +169,11 @@ final class ProjectAssignment implements Assignment {
     if (nodes instanceof NodesUnderTest.Simulated) {
       return Optional.of(new Inputs(build, FileSnapshot.EMPTY));
     }
-    List<Path> paths = new ArrayList<>(settings.namedPaths());
+    List<Path> paths = new ArrayList<>(settings.pathsInArguments());
     if (build.isEmpty()) {
+      Path program = settings.program().orElseThrow().path();
+      paths.add(CommandPath.find(program).orElse(program).toAbsolutePath().normalize());
       paths.add(root);
-      CommandPath.find(settings.program().orElseThrow().path()).ifPresent(paths::add);
-    } else {
-      paths.removeIf(Files::isDirectory);
     }
     return Optional.of(Inputs.withEnvironment(build, paths));
   }
