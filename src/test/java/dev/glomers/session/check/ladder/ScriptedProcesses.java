@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
@@ -181,7 +182,7 @@ final class ScriptedProcesses implements NodesUnderTest.Real {
     }
 
     /** The first node has the bad data, and the second node is late. */
-    private CompletableFuture<ReadOk> read(int nodeIndex) {
+    private CompletionStage<ReadOk> read(int nodeIndex) {
       List<Integer> listed = new ArrayList<>(values);
       if (nodeIndex == 0 && behavior.losesValue() && !listed.isEmpty()) {
         listed.remove(0);
