@@ -160,12 +160,14 @@ public final class Check {
       if (last.isEmpty() && assignment.programOf(part).isPresent()) {
         break;
       } else if (last.isPresent() && !last.get().allowsProgress()) {
+        // The earlier parts are built meanwhile, to see whether their passes still hold.
+        lookAhead(part);
+        parts.subList(0, parts.indexOf(part)).forEach(this::lookAhead);
         PartStatus status = check(part);
         if (stopsTheCheck(status)) {
           List<Part> alone = List.of(part);
           unannounced.set(new CheckResult(request.spec(), alone, alone, List.of(status)));
         }
-        parts.subList(0, parts.indexOf(part)).forEach(this::lookAhead);
         return Optional.of(status);
       }
     }
