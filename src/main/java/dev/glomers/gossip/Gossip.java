@@ -102,7 +102,10 @@ public final class Gossip {
     return config.durability();
   }
 
-  /** Returns whether a restarted node recovers everything that it had sent before it crashed. */
+  /**
+   * Returns whether this node persists each item before it sends the item. That is no promise of
+   * what a restarted node recovers, because a journal can be lost or outdated.
+   */
   public boolean isDurable() {
     return switch (config.durability()) {
       case MEMORY -> false;
@@ -177,8 +180,9 @@ public final class Gossip {
       Function<Replication, I> createItems) {
     TuningWarnings.of(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletableFuture<Replication> started = new NonBlockingFuture<>();
-    on.message(Batch.class, started, Replication::onBatch);
-    on.message(Sync.class, started, Replication::onSync);
+    CompletableFuture<HistoryCheck> receiver = new NonBlockingFuture<>();
+    on.message(Batch.class, receiver, HistoryCheck::onBatch);
+    on.message(Sync.class, receiver, HistoryCheck::onSync);
     on.beforeExit(
         "confirm that its last items are stored",
         () ->
@@ -207,12 +211,17 @@ public final class Gossip {
                       createAndKeepItems);
               on.observe(replication);
               started.complete(replication);
-              return state;
+              return state.thenApply(
+                  items -> {
+                    receiver.complete(new HistoryCheck(replication, items, recovery.extents()));
+                    return items;
+                  });
             });
     result.whenComplete(
         (unused, failure) -> {
           if (failure != null) {
             started.completeExceptionally(failure);
+            receiver.completeExceptionally(failure);
           }
         });
     return result;

@@ -29,6 +29,12 @@ public interface Items extends Observed {
   default void stable(String incarnation, int length) {}
 
   /**
+   * The engine calls this method if it stops replicating for good, because the node's journal would
+   * break the guarantee of {@link #stable}. The application should then refuse all requests.
+   */
+  default void stopped(String cause) {}
+
+  /**
    * Returns whether the engine should find out which items every node holds, and report them to
    * {@link #stable}. In a cluster of n nodes, this costs n more messages after the last item.
    */

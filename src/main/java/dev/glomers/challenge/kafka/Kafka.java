@@ -90,27 +90,21 @@ import java.util.function.Function;
  *
  * <h2>Crashes</h2>
  *
- * <p>Recovery depends on where a node keeps its gossip log:
+ * <p>A node starts in the same way whether it keeps its gossip log in memory (part 5c), in lin-kv
+ * (part 5b) or on disk, because it cannot tell whether it has recovered everything:
  *
  * <ul>
- *   <li><b>In lin-kv</b> (part 5b), a node stores an entry before it acknowledges the entry or
- *       sends it to peers. A restarted node reads the logs of all nodes before it assigns an
- *       offset, so it finds every entry that its earlier incarnations may have seen.
- *   <li><b>In memory</b> (part 5c), a restarted node starts at a ceiling that lin-kv keeps above
- *       every offset that any node has used ({@link OffsetReservation}). The ceiling also serves as
- *       the incarnation number. The node therefore reuses no offset, not even an offset that only a
- *       client has seen, and needs no peer to accept sends. An earlier incarnation may have
- *       reported committed offsets to a client, so {@code list_committed_offsets} waits until the
- *       node has caught up with its peers. {@link GossipConfig.Acknowledge} decides which
- *       acknowledged entries a crash may lose. The only node of a cluster reserves no offsets: a
- *       crash erases its entries and commits, and the node starts again at offset 0.
- *   <li><b>On disk</b>, a node acknowledges only entries that it has persisted, so it recovers
- *       without the help of another node. The node cannot tell whether its journal is complete, so
- *       it reserves its offsets as in memory. After the loss of a journal, its committed offsets
- *       are stale until it has caught up.
- *   <li><b>In a store, with {@code acknowledge=received}</b>, a node recovers the stored entries.
- *       It may have used further offsets, so it also follows the rules for memory.
+ *   <li>A restarted node starts at a ceiling that lin-kv keeps above every offset that any node has
+ *       used ({@link OffsetReservation}). The node therefore reuses no offset, not even an offset
+ *       that only a client has seen, and needs no peer to accept sends.
+ *   <li>An earlier incarnation may have reported committed offsets to a client, so {@code
+ *       list_committed_offsets} waits until the node has caught up with its peers.
  * </ul>
+ *
+ * <p>The durability and {@link GossipConfig.Acknowledge} decide which acknowledged entries a crash
+ * may lose. A journal that is put back could revive such an entry and so break case 4, which is why
+ * its node refuses all requests. The only node of a cluster reserves no offsets, and so reuses
+ * those of the entries that it has lost.
  *
  * <h2>Cost</h2>
  *
@@ -179,11 +173,6 @@ public final class Kafka implements Challenge {
   public void start(Cluster cluster, Handlers on) {
     MergedLogs logs = new MergedLogs(cluster.index(), cluster.size());
     CompletionStage<KafkaReplica> started = startReplica(cluster, on, logs);
-    CompletionStage<KafkaReplica> caughtUp =
-        gossip.isDurable()
-            ? started
-            : started.thenCompose(replica -> replica.catchUp().thenApply(unused -> replica));
-
     on.request(
         Send.class,
         request ->
@@ -193,54 +182,42 @@ public final class Kafka implements Challenge {
     on.request(
         Poll.class,
         request ->
-            started.thenApply(
-                unused -> new PollOk(logs.poll(request.offsets(), config.maxPollEntries()))));
+            started
+                .thenAccept(KafkaReplica::requireRunning)
+                .thenApply(
+                    unused -> new PollOk(logs.poll(request.offsets(), config.maxPollEntries()))));
     on.request(
         CommitOffsets.class,
-        request -> {
-          // An offset that is not visible here may have been visible before this node restarted.
-          CompletionStage<KafkaReplica> ready =
-              logs.isVisibleUpTo(request.offsets()) ? started : caughtUp;
-          return ready
-              .thenCompose(replica -> replica.commit(request.offsets()))
-              .thenApply(unused -> new CommitOffsetsOk());
-        });
+        request ->
+            started
+                .thenCompose(replica -> replica.commit(request.offsets()))
+                .thenApply(unused -> new CommitOffsetsOk()));
     on.request(
         ListCommittedOffsets.class,
         request ->
-            caughtUp.thenApply(
-                unused -> new ListCommittedOffsetsOk(logs.committedOffsets(request.keys()))));
+            started
+                .thenCompose(KafkaReplica::whenCaughtUp)
+                .thenApply(
+                    unused -> new ListCommittedOffsetsOk(logs.committedOffsets(request.keys()))));
   }
 
-  /**
-   * Starts gossiping. A node that may forget an offset also reserves its offsets in lin-kv, unless
-   * it has no peers. Only a key-value store never forgets, whereas a journal can be lost.
-   */
   private CompletionStage<KafkaReplica> startReplica(
       Cluster cluster, Handlers on, MergedLogs logs) {
     OffsetReservation reservation = new OffsetReservation(linKv, scheduler, config.offsetBlock());
     Function<Replication, KafkaReplica> newReplica =
         replication ->
-            new KafkaReplica(
-                replication,
-                gossip.acknowledge(),
-                gossip.durability(),
-                scheduler,
-                reservation,
-                logs);
-    boolean isInStore = gossip.isDurable() && gossip.durability() != Durability.DISK;
-    if (isInStore || cluster.size() == 1) {
+            new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
+    if (cluster.size() == 1) {
       return gossip.start(cluster, on, newReplica);
     }
     offsetBlockWarnings(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletionStage<Long> firstOffset = reservation.start(cluster.self());
-    if (gossip.durability() == Durability.MEMORY) {
-      return gossip.start(cluster, on, firstOffset, newReplica);
-    }
-    CompletionStage<KafkaReplica> started = gossip.start(cluster, on, newReplica);
-    // A journal can be older than lin-kv's ceiling, which must cover the recovered offsets too.
-    started.thenCompose(unused -> reservation.reserve(logs.highestOffset()));
-    return started;
+    // Case 4 needs ordered incarnations. Without a journal or a store, only lin-kv can order them.
+    CompletionStage<KafkaReplica> started =
+        gossip.durability() == Durability.MEMORY
+            ? gossip.start(cluster, on, firstOffset, newReplica)
+            : gossip.start(cluster, on, newReplica);
+    return started.thenApply(KafkaReplica::beginRecovery);
   }
 
   /** Returns a warning if the nodes would compete for the ceiling in lin-kv at most sends. */

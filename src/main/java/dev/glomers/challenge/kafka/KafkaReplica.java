@@ -7,28 +7,32 @@ import dev.glomers.gossip.Replication;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's replica of the Kafka-style logs. It hands the appends and commits of this node's
  * clients to the gossip engine, and passes those of all nodes on to {@link MergedLogs}.
+ *
+ * <p>The invariant of commits is this: the node acknowledges a commit only once the same or a
+ * higher commit is stable, or has met the acknowledgement level in the node's own gossip log. A
+ * commit that has merely arrived from a peer proves nothing about its copies.
  */
 final class KafkaReplica implements Items {
-  /** The time between two checks by a commit that is waiting for an entry to become visible. */
-  static final Duration COMMIT_RECHECK_INTERVAL = Duration.ofMillis(20);
+  /** How long a node that has recovered entries waits for lin-kv before it relies on them. */
+  private static final Duration MAX_WAIT_FOR_LIN_KV = Duration.ofSeconds(3);
 
   private final Replication replication;
   private final Acknowledge acknowledge;
-  private final Durability durability;
   private final Scheduler scheduler;
   private final OffsetReservation reservation;
   private final MergedLogs logs;
@@ -39,40 +43,73 @@ final class KafkaReplica implements Items {
    */
   private final Map<String, Long> highestLoggedCommits = new HashMap<>();
 
-  /** Whether another incarnation's commit has taken effect here without waiting for stability. */
-  private boolean hasAppliedCommitOnArrival;
+  /** The commits that name an entry which is not visible yet, oldest first. */
+  private final List<WaitingCommit> waitingCommits = new ArrayList<>();
+
+  /** Completes once this node has caught up, and says whether it had to fetch its peers' items. */
+  private CompletionStage<Boolean> caughtUp = NonBlockingFuture.done().thenApply(unused -> false);
+
+  /** The stage of the empty item that follows the fetched items, or null before it is added. */
+  private @Nullable CompletionStage<Void> barrier;
+
+  /** The reason why the gossip engine has stopped, or null while the engine is running. */
+  private @Nullable String causeOfStop;
+
+  private record WaitingCommit(Map<String, Long> offsets, CompletableFuture<Void> visible) {}
 
   KafkaReplica(
       Replication replication,
       Acknowledge acknowledge,
-      Durability durability,
       Scheduler scheduler,
       OffsetReservation reservation,
       MergedLogs logs) {
     this.replication = replication;
     this.acknowledge = acknowledge;
-    this.durability = durability;
     this.scheduler = scheduler;
     this.reservation = reservation;
     this.logs = logs;
   }
 
-  /**
-   * Fetches the peers' state if this node has lost its memory in a crash. Completes once the node
-   * knows every committed offset that it may have reported to a client before the crash.
-   */
-  CompletionStage<Void> catchUp() {
-    return reservation.whenStarted().thenCompose(unused -> catchUpIfRestarted());
+  /** Begins to catch up with the peers, unless lin-kv says that this is the node's first start. */
+  KafkaReplica beginRecovery() {
+    // A journal can be older than lin-kv's ceiling, which must cover the recovered offsets too.
+    reservation.reserve(logs.highestOffset());
+    CompletableFuture<Boolean> mustAskPeers = new NonBlockingFuture<>();
+    reservation.whenStarted().thenRun(() -> mustAskPeers.complete(reservation.floor() > 0));
+    // A journal must stay readable without a cluster, but at level ALL only peers confirm a commit.
+    if (logs.highestOffset() >= 0 && acknowledge != Acknowledge.ALL) {
+      scheduler.after(MAX_WAIT_FOR_LIN_KV, () -> mustAskPeers.complete(false));
+    }
+    caughtUp =
+        mustAskPeers.thenCompose(
+            asks -> asks ? replication.catchUp().thenApply(unused -> true) : mustAskPeers);
+    return this;
   }
 
-  private CompletionStage<Void> catchUpIfRestarted() {
-    boolean hasLostState = reservation.floor() > 0;
-    if (!hasLostState) {
-      return NonBlockingFuture.done();
+  /**
+   * Completes once this node has caught up, and an empty item after the fetched ones has met the
+   * acknowledgement level. Everything that the node has fetched then meets that level too.
+   */
+  CompletionStage<Void> whenCaughtUp() {
+    requireRunning();
+    return caughtUp.thenCompose(
+        hasFetched -> {
+          if (hasFetched && barrier == null) {
+            barrier = replication.add(Json.NULL);
+          }
+          return barrier == null ? NonBlockingFuture.done() : barrier;
+        });
+  }
+
+  void requireRunning() {
+    if (causeOfStop != null) {
+      throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, causeOfStop);
     }
-    // The empty item is a barrier. Once it meets the acknowledgement level, so does everything
-    // that this node has fetched before it.
-    return replication.catchUp().thenCompose(unused -> replication.add(Json.NULL));
+  }
+
+  @Override
+  public void stopped(String cause) {
+    causeOfStop = cause;
   }
 
   /**
@@ -80,6 +117,7 @@ final class KafkaReplica implements Items {
    * replicated as the configured acknowledgement level requires.
    */
   CompletionStage<Long> append(String key, Json message) {
+    requireRunning();
     long offset = logs.nextOffset(key, reservation.floor());
     if (!reservation.isReserved(offset)) {
       return reservation.reserve(offset).thenCompose(unused -> append(key, message));
@@ -95,53 +133,46 @@ final class KafkaReplica implements Items {
    * holds but has not made visible yet, the commit first waits until that entry is visible.
    */
   CompletionStage<Void> commit(Map<String, Long> offsets) {
-    if (durability != Durability.DISK || logs.isVisibleUpTo(offsets)) {
-      return commitOnceVisible(offsets);
-    }
-    // The client may name an entry that this node has lost with its journal.
-    return reservation
-        .whenStarted()
-        .thenCompose(
-            unused -> reservation.floor() > 0 ? replication.catchUp() : NonBlockingFuture.done())
-        .thenCompose(unused -> commitOnceVisible(offsets));
+    requireRunning();
+    // An entry that is not visible here may have been visible before this node restarted.
+    return logs.isVisibleUpTo(offsets)
+        ? commitVisible(offsets)
+        : caughtUp.thenCompose(unused -> commitOnceVisible(offsets));
   }
 
   private CompletionStage<Void> commitOnceVisible(Map<String, Long> offsets) {
-    if (logs.hasPendingEntryAt(offsets)) {
-      CompletableFuture<Void> recheck = new NonBlockingFuture<>();
-      scheduler.after(COMMIT_RECHECK_INTERVAL, () -> recheck.complete(null));
-      return replication
-          .failOnFullDisk(recheck, ErrorCode.CRASH)
-          .thenCompose(unused -> commitOnceVisible(offsets));
+    if (!logs.hasPendingEntryAt(offsets)) {
+      return commitVisible(offsets);
     }
-    List<Item> commits = logs.effectiveCommits(offsets);
-    boolean needsBarrier = commits.size() < offsets.size() && mayHaveCommitBelowLevel();
+    CompletableFuture<Void> visible = new NonBlockingFuture<>();
+    waitingCommits.add(new WaitingCommit(offsets, visible));
+    return replication
+        .failOnFullDisk(visible, ErrorCode.CRASH)
+        .thenCompose(unused -> commitVisible(offsets));
+  }
+
+  private void releaseWaitingCommits() {
+    List<WaitingCommit> ready =
+        waitingCommits.stream().filter(each -> !logs.hasPendingEntryAt(each.offsets())).toList();
+    waitingCommits.removeIf(each -> !logs.hasPendingEntryAt(each.offsets()));
+    ready.forEach(each -> each.visible().complete(null));
+  }
+
+  private CompletionStage<Void> commitVisible(Map<String, Long> offsets) {
+    List<Item> commits = logs.unstableCommits(offsets);
+    if (commits.isEmpty()) {
+      return NonBlockingFuture.done();
+    }
     try {
       commits.forEach(this::logCommit);
-      if (needsBarrier) {
-        replication.add(Json.NULL);
-      }
     } catch (RpcException diskFull) {
       // The error must be indefinite. After a definite failure of a commit, Maelstrom's checker
       // discards the preceding poll, although Maelstrom's client has already moved past it.
       throw new RpcException(ErrorCode.CRASH, String.valueOf(diskFull.getMessage()));
     }
-    CompletionStage<Void> acknowledged =
-        commits.isEmpty() && !needsBarrier
-            ? NonBlockingFuture.done()
-            : replication.whenAllReplicated();
     return replication.failOnFullDisk(
-        acknowledged.thenRun(() -> commits.forEach(logs::applyCommit)), ErrorCode.CRASH);
-  }
-
-  /**
-   * Returns whether a commit that has taken effect here may still be missing from this node's
-   * neighbors or journal, although the level requires it there. A client that repeats such a commit
-   * must wait for a barrier.
-   */
-  private boolean mayHaveCommitBelowLevel() {
-    return acknowledge == Acknowledge.REACHABLE
-        || (durability == Durability.DISK && hasAppliedCommitOnArrival);
+        replication.whenAllReplicated().thenRun(() -> commits.forEach(logs::applyCommit)),
+        ErrorCode.CRASH);
   }
 
   /**
@@ -175,7 +206,6 @@ final class KafkaReplica implements Items {
     // At level ALL, a commit takes effect only when it becomes stable: when all nodes hold it.
     if (item.isCommit() && acknowledge != Acknowledge.ALL) {
       logs.applyCommit(item);
-      hasAppliedCommitOnArrival = true;
     }
   }
 
@@ -188,6 +218,10 @@ final class KafkaReplica implements Items {
   @Override
   public void stable(String incarnation, int length) {
     logs.markStable(incarnation, length);
+    if (!waitingCommits.isEmpty()) {
+      // The commits add items, which must wait until the engine has applied its whole batch.
+      scheduler.after(Duration.ZERO, this::releaseWaitingCommits);
+    }
   }
 
   @Override

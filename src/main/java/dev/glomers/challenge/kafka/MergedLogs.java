@@ -104,6 +104,9 @@ final class MergedLogs {
     long lastVisibleOffset = NO_OFFSET;
     long committedOffset = NO_OFFSET;
 
+    /** The highest commit that every node is known to hold. It is at most the committed offset. */
+    long stableCommittedOffset = NO_OFFSET;
+
     void advanceClockPast(long offset) {
       clock = Math.max(clock, offset + 1);
     }
@@ -176,10 +179,12 @@ final class MergedLogs {
     while (startsWithStableItem(gossipLog.unstableItems)) {
       Item item = gossipLog.unstableItems.remove().item();
       unstableCount--;
+      KeyLog keyLog = getOrCreateKeyLog(item.key());
       if (item.isCommit()) {
         applyCommit(item);
+        keyLog.stableCommittedOffset = Math.max(keyLog.stableCommittedOffset, item.offset());
       }
-      revealStableEntries(getOrCreateKeyLog(item.key()));
+      revealStableEntries(keyLog);
     }
   }
 
@@ -242,15 +247,16 @@ final class MergedLogs {
 
   /**
    * Returns the commits that a client's commit request amounts to. Each requested offset is capped
-   * at the key's last visible entry, and keys whose committed offset would not rise are omitted.
+   * at the key's last visible entry, and keys with a stable commit of that offset or a higher one
+   * are omitted.
    */
-  List<Item> effectiveCommits(Map<String, Long> requestedOffsets) {
+  List<Item> unstableCommits(Map<String, Long> requestedOffsets) {
     List<Item> commits = new ArrayList<>();
     requestedOffsets.forEach(
         (key, requestedOffset) -> {
           KeyLog keyLog = keyLogOrEmpty(key);
           long offset = Math.min(requestedOffset, keyLog.lastVisibleOffset);
-          if (offset > keyLog.committedOffset) {
+          if (offset > keyLog.stableCommittedOffset) {
             commits.add(Item.commit(key, offset));
           }
         });

@@ -10,7 +10,7 @@ public interface TxnConfig {
   /**
    * The maximum time for which a node that has just started delays transactions while it catches up
    * with its peers. It should be longer than a few round trips, and shorter than the clients'
-   * timeout. A node that persists its writes before it acknowledges them does not wait.
+   * timeout.
    */
   @WithDefault("2s")
   Duration catchUpTimeout();

@@ -17,7 +17,9 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Every write is a compare-and-set (CAS) that expects the value of the previous write.
- *   <li>A new incarnation first claims the last chunk, with a CAS that puts its own number into the
+ *   <li>A new incarnation first claims the last chunk, with a CAS that puts its own token into the
  *       chunk. The claim fences off earlier incarnations: their delayed writes fail.
  *   <li>After the claim, only this incarnation writes. If a retried CAS finds an unexpected value,
  *       an earlier attempt of the same CAS must therefore have succeeded.
@@ -68,11 +70,11 @@ public final class KvPersister {
   /** The items that recovery has read from the store so far. */
   private final List<Extent> recovered = new ArrayList<>();
 
-  /** The items that earlier incarnations have stored in this node's own chunks. */
-  private final VersionVector storedEarlier = new VersionVector();
+  /** The items that are in this node's own chunks. */
+  private final VersionVector stored = new VersionVector();
 
-  /** This incarnation's number. Until the claim succeeds, the highest number seen or attempted. */
-  private long incarnationNumber = -1;
+  /** The number of this node's earlier starts. Until the claim succeeds, the highest one tried. */
+  private long fencingToken = -1;
 
   /** The index of this node's last chunk, which is the only chunk that can still change. */
   private int lastChunkIndex;
@@ -83,7 +85,7 @@ public final class KvPersister {
   /**
    * A value in the key-value store. The component names are the stored JSON field names.
    *
-   * @param life the number of the incarnation that wrote the chunk, which acts as a fencing token
+   * @param life the fencing token of the incarnation that wrote the chunk
    * @param log the items in the chunk
    * @param full whether the chunk is closed, in which case later items go under the next key
    */
@@ -98,47 +100,46 @@ public final class KvPersister {
 
   /**
    * Claims an incarnation number and, if this node has run before, reads the items of all nodes.
+   * The numbers begin at 1, because the node may have had the number 0 with another durability.
    */
   public CompletionStage<Recovery> recover() {
     // Try to create the first chunk, so that a node's first start needs only one round trip. If the
     // chunk exists already, treat this start as a restart.
     return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(0, List.of(), false))
-        .thenRun(() -> incarnationNumber = 0)
+        .thenRun(() -> fencingToken = 0)
         .exceptionallyCompose(failure -> recoverAfterRestart())
-        .thenApply(unused -> new Recovery(incarnationNumber, recovered, Writer::new));
+        .thenApply(unused -> new Recovery(fencingToken + 1, recovered, Writer::new));
   }
 
   private CompletionStage<Void> recoverAfterRestart() {
     return kv.insist(this::claimLastChunk)
-        .thenRun(() -> Encoding.decode(recovered).forEach(storedEarlier::include))
+        .thenRun(() -> Encoding.decode(recovered).forEach(stored::include))
         .thenCompose(unused -> readAllPeers());
   }
 
-  /**
-   * Reads this node's chunks up to the last chunk, and writes the next incarnation number to it.
-   */
+  /** Reads this node's chunks up to the last chunk, and writes the next fencing token to it. */
   private CompletionStage<Void> claimLastChunk() {
     return kv.read(lastChunkKey(), Json.class)
         .thenCompose(
-            stored -> {
-              Chunk emptyChunk = new Chunk(incarnationNumber, List.of(), false);
-              Chunk chunk = stored.map(json -> json.as(Chunk.class)).orElse(emptyChunk);
+            value -> {
+              Chunk emptyChunk = new Chunk(fencingToken, List.of(), false);
+              Chunk chunk = value.map(json -> json.as(Chunk.class)).orElse(emptyChunk);
               if (chunk.full()) {
-                incarnationNumber = chunk.life();
+                fencingToken = chunk.life();
                 recovered.addAll(chunk.log());
                 lastChunkIndex++;
                 return claimLastChunk();
               }
-              incarnationNumber = chunk.life() + 1;
+              fencingToken = chunk.life() + 1;
               inheritedItems = chunk.log();
-              return kv.casOrCreate(lastChunkKey(), stored.orElse(Json.NULL), claimedChunk())
+              return kv.casOrCreate(lastChunkKey(), value.orElse(Json.NULL), claimedChunk())
                   .thenRun(() -> recovered.addAll(inheritedItems));
             });
   }
 
   /** Returns the last chunk as this incarnation's claim leaves it. */
   private Chunk claimedChunk() {
-    return new Chunk(incarnationNumber, inheritedItems, false);
+    return new Chunk(fencingToken, inheritedItems, false);
   }
 
   private CompletionStage<Void> readAllPeers() {
@@ -149,9 +150,9 @@ public final class KvPersister {
   private CompletionStage<Void> readChunksFrom(String peer, int chunkIndex) {
     return kv.insist(() -> kv.read(key(peer, chunkIndex), Chunk.class))
         .thenCompose(
-            stored -> {
-              stored.ifPresent(chunk -> recovered.addAll(chunk.log()));
-              return stored.filter(Chunk::full).isPresent()
+            found -> {
+              found.ifPresent(chunk -> recovered.addAll(chunk.log()));
+              return found.filter(Chunk::full).isPresent()
                   ? readChunksFrom(peer, chunkIndex + 1)
                   : NonBlockingFuture.done();
             });
@@ -176,14 +177,14 @@ public final class KvPersister {
      */
     private Json storedValue = Json.of(claimedChunk());
 
-    /** The number of this incarnation's items that are in closed chunks. */
-    private int lengthInClosedChunks;
+    /** The logs that this process has added to. There are several if it has been renamed. */
+    private final Set<String> ownLogs = new HashSet<>();
 
-    /** The number of arrivals that the node held when it closed its latest chunk. */
-    private int arrivalsInClosedChunks;
+    /** The items that this process has put into the last chunk. */
+    private List<Arrival> openItems = List.of();
 
-    /** The number of this incarnation's items that are in the store, in any chunk. */
-    private int storedLength;
+    /** The number of arrivals that earlier writes have covered, which no write reads again. */
+    private int coveredCount;
 
     /** Whether a write is scheduled or in flight. */
     private boolean isWriting;
@@ -199,10 +200,11 @@ public final class KvPersister {
 
     @Override
     public void persist() {
+      ownLogs.add(replica.ownLog());
       if (isWriting) {
         return;
       }
-      if (replica.length(replica.ownLog()) > storedLength) {
+      if (ownLogs.stream().anyMatch(log -> replica.length(log) > stored.length(log))) {
         isWriting = true;
         delayedWrite = scheduler.after(writeDelay, this::writeLastChunk);
       } else {
@@ -226,44 +228,63 @@ public final class KvPersister {
 
     private void writeLastChunk() {
       delayedWrite = null;
-      List<Arrival> items = itemsAfterClosedChunks();
-      int count = 0;
-      long bytes = 0;
+      List<Arrival> items = new ArrayList<>(openItems);
+      items.removeIf(this::isReplaced);
+      long bytes = items.stream().mapToLong(Arrival::encodedSize).sum();
+      int arrivalCount = replica.arrivalCount();
       // A write must not separate a dropped item from its replacement, or an item from its causes.
       boolean isIndivisible = storesCauses || replica.dropsItems();
-      while (count < items.size() && (bytes < Arrival.FULL_PAYLOAD_BYTES || isIndivisible)) {
-        bytes += items.get(count++).encodedSize();
+      for (Arrival arrival : replica.arrivalsAfter(coveredCount)) {
+        if (!belongsInChunk(arrival)) {
+          continue;
+        } else if (bytes >= Arrival.FULL_PAYLOAD_BYTES && !isIndivisible) {
+          arrivalCount = replica.indexOfItem(arrival.log(), arrival.end());
+          break;
+        }
+        items.add(arrival);
+        bytes += arrival.encodedSize();
       }
-      String ownLog = replica.ownLog();
-      int postponedCount = items.size() - count;
-      int ownLength = replica.length(ownLog) - postponedCount;
-      int arrivalCount =
-          postponedCount == 0 ? replica.arrivalCount() : replica.indexOfItem(ownLog, ownLength + 1);
+      write(
+          items,
+          items.size() >= ITEMS_PER_CHUNK || bytes >= Arrival.FULL_PAYLOAD_BYTES,
+          arrivalCount);
+    }
+
+    /**
+     * The last item of a log stays even if it is dropped, because it preserves the log's length.
+     */
+    private boolean isReplaced(Arrival item) {
+      return replica.dropsItems()
+          && item.end() < replica.length(item.log())
+          && replica.arrival(replica.indexOfItem(item.log(), item.end()))
+              instanceof Arrival.Item now
+          && now.value().isNull();
+    }
+
+    private boolean belongsInChunk(Arrival arrival) {
+      return arrival instanceof Arrival.Item
+          && !stored.contains(arrival)
+          && (storesCauses || ownLogs.contains(arrival.log()));
+    }
+
+    private void write(List<Arrival> items, boolean isFull, int arrivalCount) {
       List<Extent> allItems = new ArrayList<>(inheritedItems);
-      allItems.addAll(Encoding.encode(items.subList(0, count)));
-      boolean isFull = count >= ITEMS_PER_CHUNK || bytes >= Arrival.FULL_PAYLOAD_BYTES;
-      Json newValue = Json.of(new Chunk(incarnationNumber, allItems, isFull));
+      allItems.addAll(Encoding.encode(items));
+      Json newValue = Json.of(new Chunk(fencingToken, allItems, isFull));
       compareAndSet(storedValue, newValue)
           .thenRun(
               () -> {
                 storedValue = newValue;
-                storedLength = ownLength;
+                openItems = items;
+                coveredCount = arrivalCount;
+                items.forEach(stored::include);
                 if (isFull) {
-                  startNextChunk(arrivalCount);
+                  startNextChunk();
                 }
                 isWriting = false;
                 Deferred.runReportingExceptions(scheduler, () -> onDurable.accept(arrivalCount));
                 Deferred.runReportingExceptions(scheduler, this::persist);
               });
-    }
-
-    private List<Arrival> itemsAfterClosedChunks() {
-      if (!storesCauses) {
-        return replica.ownItemsAfter(lengthInClosedChunks);
-      }
-      return replica.arrivalsAfter(arrivalsInClosedChunks).stream()
-          .filter(arrival -> arrival instanceof Arrival.Item && !storedEarlier.contains(arrival))
-          .toList();
     }
 
     /**
@@ -277,12 +298,11 @@ public final class KvPersister {
           .exceptionally(preconditionFailed -> null);
     }
 
-    private void startNextChunk(int arrivalCount) {
-      arrivalsInClosedChunks = arrivalCount;
+    private void startNextChunk() {
       lastChunkIndex++;
       storedValue = Json.NULL;
       inheritedItems = List.of();
-      lengthInClosedChunks = storedLength;
+      openItems = List.of();
     }
   }
 }

@@ -93,7 +93,7 @@ class KafkaClusterTest {
       assertThat(committedOffsets(cluster, 0)).isEmpty();
       cluster.run(Duration.ofMillis(1));
     }
-    cluster.run(KafkaReplica.COMMIT_RECHECK_INTERVAL);
+    cluster.run(Duration.ofMillis(1));
     assertThat(commit.isOk()).isTrue();
     assertThat(committedOffsets(cluster, 0)).isEqualTo(Map.of("k", 0L));
   }

@@ -21,6 +21,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests Kafka nodes that keep their logs in journals on disk, across restarts and while the disk is
@@ -187,6 +189,110 @@ class KafkaOnDiskTest {
     assertThat(commit.isOk()).isTrue();
     TestReply listed = cluster.request(0, "{'type':'list_committed_offsets','keys':['k']}");
     assertThat(KafkaCluster.offsetsIn(listed)).containsEntry("k", 0L);
+  }
+
+  /** Starts two nodes, of which the second keeps its journal in {@link #records}. */
+  private TestCluster<Kafka> startCluster(String acknowledge) {
+    Function<Collaborators, Kafka> nodes =
+        KafkaCluster.nodeFactory(
+            Map.of("durability", "disk", "acknowledge", acknowledge), Map.of());
+    TestCluster<Kafka> cluster =
+        new TestCluster<>(
+            2,
+            node ->
+                nodes.apply(
+                    new Collaborators(
+                        node.bus(), node.scheduler(), () -> ofSecondNode(node.storage().get()))));
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    return cluster;
+  }
+
+  private Storage ofSecondNode(Storage ofFirstNode) {
+    return new Storage() {
+      private Storage chosen = ofFirstNode;
+
+      @Override
+      public CompletionStage<Void> open(String node, Consumer<Json> record) {
+        chosen = node.equals("n1") ? disk : ofFirstNode;
+        return chosen.open(node, record);
+      }
+
+      @Override
+      public CompletionStage<Void> append(List<?> added) {
+        return chosen.append(added);
+      }
+
+      @Override
+      public CompletionStage<Void> replace(List<?> replacement) {
+        return chosen.replace(replacement);
+      }
+    };
+  }
+
+  private static TestReply settle(TestCluster<Kafka> cluster, int node, String body) {
+    TestReply reply = cluster.request(node, body);
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    return reply;
+  }
+
+  private void restartWith(TestCluster<Kafka> cluster, List<Json> journal) {
+    cluster.node(1).kill();
+    records.clear();
+    records.addAll(journal);
+    cluster.node(1).start();
+  }
+
+  @Test
+  void onlyTheNodeWhoseJournalIsPutBackRefuses() {
+    TestCluster<Kafka> cluster = startCluster("stored");
+    cluster.cut(0, 1);
+    settle(cluster, 1, "{'type':'send','key':'k','msg':'given up'}");
+    List<Json> saved = List.copyOf(records);
+    restartWith(cluster, List.of());
+    cluster.heal();
+    settle(cluster, 1, "{'type':'send','key':'k','msg':'visible'}");
+
+    restartWith(cluster, saved);
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    cluster.node(0).restart();
+
+    String poll = "{'type':'poll','offsets':{'k':0}}";
+    assertThat(settle(cluster, 0, poll).isOk()).isTrue();
+    assertThat(settle(cluster, 1, poll).isOk()).isFalse();
+    assertThat(cluster.logged()).singleElement().asString().contains("without its journal");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"all, false", "stored, true"})
+  void restartedNodeListsNoCommitBelowOneThatItHasListed(String level, boolean isOutdated) {
+    TestCluster<Kafka> cluster = startCluster(level);
+    settle(cluster, 1, "{'type':'send','key':'k','msg':7}");
+    List<Json> outdated = List.copyOf(records);
+    settle(cluster, 1, "{'type':'commit_offsets','offsets':{'k':1}}");
+    cluster.cut(0, 1);
+    restartWith(cluster, isOutdated ? outdated : List.copyOf(records));
+
+    TestReply listed = cluster.request(1, "{'type':'list_committed_offsets','keys':['k']}");
+    cluster.run(Duration.ofMillis(100));
+    cluster.heal();
+    cluster.run(KafkaCluster.SETTLE_TIME);
+
+    assertThat(KafkaCluster.offsetsIn(listed)).containsEntry("k", 1L);
+  }
+
+  @Test
+  void waitingCommitSetsNoTimers() {
+    TestNode node = startNode("'n1','n2'");
+    node.receive("lin-kv", "'type':'cas_ok','in_reply_to':1");
+    send(node);
+    scheduler.advance(Duration.ofSeconds(20));
+    int timersBefore = scheduler.pendingTaskCount();
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(commit(node, 0)).isEmpty();
+    }
+
+    assertThat(scheduler.pendingTaskCount()).isEqualTo(timersBefore);
   }
 
   @Test

@@ -55,7 +55,7 @@ class MergedLogsTest {
     }
 
     void commit(String key, long offset) {
-      for (Item commit : logs.effectiveCommits(Map.of(key, offset))) {
+      for (Item commit : logs.unstableCommits(Map.of(key, offset))) {
         add(index, commit);
         logs.applyCommit(commit);
       }

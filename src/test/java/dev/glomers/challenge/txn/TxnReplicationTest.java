@@ -10,6 +10,7 @@ import dev.glomers.gossip.GossipConfig;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.runtime.TestInvariants;
+import dev.glomers.simulation.ForgetfulDisks;
 import dev.glomers.simulation.TestReply;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -188,6 +189,22 @@ class TxnReplicationTest {
     write(cluster, 0, 1, 77);
     cluster.run(CONVERGENCE_TIME);
     assertThat(read(cluster, 1, 1)).isEqualTo("77");
+  }
+
+  @Test
+  void writeAfterALostJournalOverwritesTheOlderWritesOfAPeer() {
+    ForgetfulDisks disks = new ForgetfulDisks(1).atNextRestart("n1", ForgetfulDisks.Loss.MISSING);
+    TxnCluster cluster = awaitStartup(new TxnCluster(2, disks));
+    for (int value = 1; value <= 3; value++) {
+      cluster.submit(0, "[['w',1,%d]]".formatted(value));
+    }
+    cluster.run(CONVERGENCE_TIME);
+    cluster.node(1).restart();
+
+    cluster.submit(1, "[['w',1,99]]");
+    cluster.run(CONVERGENCE_TIME);
+
+    assertThat(read(cluster, 0, 1)).isEqualTo("99");
   }
 
   @Test

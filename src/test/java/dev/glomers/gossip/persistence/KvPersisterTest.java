@@ -116,7 +116,7 @@ class KvPersisterTest {
     assertThat(takeRequest()).isEqualTo(cas("log/n1/0", "null", chunk(0, "", false)));
     assertThat(recovery).isNotDone();
     replyCasOk();
-    assertRecoveredAs(0);
+    assertRecoveredAs(1);
     assertThat(node.drainSent()).isEmpty();
   }
 
@@ -127,7 +127,7 @@ class KvPersisterTest {
     scheduler.advance(Duration.ofMillis(1600));
     assertThat(takeRequest()).isEqualTo(claim);
     replyCasOk();
-    assertRecoveredAs(0);
+    assertRecoveredAs(1);
     replyPreconditionFailed();
     scheduler.advance(Duration.ofMinutes(1));
     assertThat(node.drainSent()).isEmpty();
@@ -144,7 +144,7 @@ class KvPersisterTest {
     replyCasOk();
     replyKeyMissing();
     replyKeyMissing();
-    assertRecoveredAs(1);
+    assertRecoveredAs(2);
   }
 
   @Test
@@ -164,7 +164,7 @@ class KvPersisterTest {
     replyKeyMissing();
     assertThat(recovery).isNotDone();
     replyReadOk(chunk(0, "['n2.0',1,['c']]", false));
-    assertRecoveredAs(4);
+    assertRecoveredAs(5);
     assertThat(recovery.join().extents())
         .containsExactly(extent("n1.3", 0, "a"), extent("n2.0", 0, "b"), extent("n2.0", 1, "c"));
   }
@@ -241,6 +241,23 @@ class KvPersisterTest {
                 chunk(0, "['n1.0',0,[1,2,3]]", false)));
     replyCasOk();
     assertThat(replica.durableCount()).isEqualTo(3);
+  }
+
+  @Test
+  void itemsOfARenamedIncarnationAreStoredToo() {
+    completeFirstStart();
+    add(7);
+    add(8);
+    scheduler.advance(WRITE_DELAY);
+    replyCasOk();
+    node.drainSent();
+    replica.incarnations().supersede("n1.k", scheduler.random());
+
+    add(9);
+    scheduler.advance(WRITE_DELAY);
+
+    assertThat(replica.isAllDurable()).isFalse();
+    assertThat(takeRequest()).contains("['n1.0',0,[7,8]],['%s',0,[9]]".formatted(replica.ownLog()));
   }
 
   @Test
