@@ -79,7 +79,7 @@ final class ClientAcks {
       case REPLICATED ->
           membership.peerCount() == 0
               ? isDurableHere
-              : membership.knownPeers().stream().anyMatch(peer -> peer.knownLength(log) >= end);
+              : membership.knownPeers().stream().anyMatch(peer -> peer.confirmedLength(log) >= end);
       case REACHABLE -> stability.commonLength(log, membership.responsiveTargets()) >= end;
       case ALL -> replica.stableLength(log) >= end;
     };

@@ -242,6 +242,7 @@ public final class Replication implements Observed {
     }
     applyBatch(peer, batch, scheduler.now().plusMillis(batch.within()));
     repair.onBatch(peer);
+    peer.confirmations().recordReport(scheduler.now());
     updateStabilityAndClientAcks();
   }
 
@@ -251,7 +252,7 @@ public final class Replication implements Observed {
       return;
     }
     VersionVector peerVersion = Encoding.decodeVersion(sync.have());
-    peer.progress().recordVersion(peerVersion, scheduler.now());
+    peer.progress().recordVersion(peerVersion);
     // Each log is named after an incarnation, so the version vector also reveals restarts.
     peerVersion.logNames().forEach(replica.incarnations()::observe);
     if (isForThisIncarnation(sync.batch())) {
@@ -266,6 +267,7 @@ public final class Replication implements Observed {
       }
       repair.onSyncReply(peer);
     }
+    peer.confirmations().recordReport(scheduler.now());
     updateStabilityAndClientAcks();
   }
 
@@ -312,18 +314,17 @@ public final class Replication implements Observed {
    * @param forwardBy the latest time at which this node should forward new arrivals to other peers
    */
   private void applyBatch(Peer peer, Batch batch, Duration forwardBy) {
-    List<Arrival> arrivals = Encoding.decode(batch.log());
-    peer.progress().recordHeld(arrivals);
     membership.role().onBatch(peer, batch);
     if (!isForThisIncarnation(batch)) {
       // The batch omits arrivals that this node held before its restart, so it may have gaps.
-      peer.progress().markAhead(scheduler.now());
       repair.requestSync(peer, "the peer's batch was meant for an earlier incarnation");
       return;
     }
     if (peer.progress().pages().isOvertaken(batch)) {
       return;
     }
+    List<Arrival> arrivals = Encoding.decode(batch.log());
+    peer.progress().recordHeld(arrivals);
     boolean anyWasNew = applyAll(peer.progress().pages().takeStaged());
     anyWasNew |= applyAll(arrivals);
     peer.progress().recordApplied(batch);

@@ -16,8 +16,8 @@ import java.util.List;
  * <ol>
  *   <li>Peer p confirms e in a batch or in a version vector. Both describe everything that p held
  *       at that moment.
- *   <li>Node x counts p's confirmation only while x itself holds everything that p is known to
- *       hold. See {@link #commonLength}.
+ *   <li>Node x counts p's confirmation only once x itself holds all of that. {@link
+ *       dev.glomers.gossip.peers.Confirmations} keeps this invariant, and says why the wait ends.
  *   <li>If the application asks for stability, x also waits until p knows the latest incarnation of
  *       every node. From then on p ignores delayed messages from crashed incarnations, which could
  *       otherwise deliver old items to p after e.
@@ -79,15 +79,13 @@ final class StabilityTracker {
   }
 
   /**
-   * Returns how many items of a log this node and all the given peers hold durably. The result is
-   * zero while any of those peers holds an arrival that this node lacks. Callers must {@link
-   * Peer#refresh} the peers first.
+   * Returns how many items of a log this node and all the given peers hold durably. Callers must
+   * {@link Peer#refresh} the peers first.
    */
   int commonLength(String log, List<Peer> peers) {
     int length = replica.durableVersion().length(log);
     for (Peer peer : peers) {
-      boolean peerIsAhead = peer.progress().aheadSince().isPresent();
-      length = Math.min(length, peerIsAhead ? 0 : peer.knownLength(log));
+      length = Math.min(length, peer.confirmedLength(log));
     }
     return length;
   }
@@ -100,7 +98,7 @@ final class StabilityTracker {
     for (String incarnation : replica.incarnations().latest()) {
       if (!Incarnations.isFirst(incarnation)
           && membership.knownPeers().stream()
-              .anyMatch(peer -> peer.knownLength(incarnation) == 0)) {
+              .anyMatch(peer -> peer.confirmedLength(incarnation) == 0)) {
         return false;
       }
     }

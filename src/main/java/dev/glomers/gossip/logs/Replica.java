@@ -114,6 +114,11 @@ public final class Replica {
     return version.stableLength(log);
   }
 
+  /** Returns whether this replica holds every arrival of a version vector, durably or not. */
+  public boolean holds(VersionVector other) {
+    return version.dominates(other);
+  }
+
   /** Returns the number of arrivals, durable or not. */
   public int arrivalCount() {
     return arrivals.size();
@@ -210,8 +215,7 @@ public final class Replica {
   /** Makes all later arrivals non-durable until {@link #markDurable} reports them as persisted. */
   public void trackDurability() {
     tracksDurability = true;
-    durableVersion = new VersionVector();
-    durableVersion.merge(version);
+    durableVersion = version.copy();
   }
 
   /** Records that the first {@code count} arrivals are persisted. Returns whether that is new. */

@@ -86,6 +86,12 @@ public final class VersionVector {
     other.stableLengths.forEach((log, count) -> raise(stableLengths, log, count.value));
   }
 
+  public VersionVector copy() {
+    VersionVector copy = new VersionVector();
+    copy.merge(this);
+    return copy;
+  }
+
   private static void raise(Map<String, Count> counts, String log, int value) {
     if (value <= 0) {
       return;

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * This node's view of one other node. A peer reads the headers of that node's messages and builds
  * the batches that go to that node.
  *
- * <p>The {@link PeerProgress} and the {@link PeerClock} describe a single incarnation, and start
- * afresh when the peer restarts. The round-trip time and the failure detector outlast restarts.
+ * <p>The {@link PeerProgress}, the {@link Confirmations} and the {@link PeerClock} describe a
+ * single incarnation, and start afresh when the peer restarts. The round-trip time and the failure
+ * detector outlast restarts.
  */
 public final class Peer {
   /** The assumed maximum difference between the start times of a cluster's nodes. */
@@ -28,6 +29,7 @@ public final class Peer {
   private final Traffic traffic;
   private final FailureDetector detector;
   private PeerProgress progress;
+  private Confirmations confirmations;
   private PeerClock clock = new PeerClock();
 
   /**
@@ -59,6 +61,7 @@ public final class Peer {
     traffic = new Traffic(rtt);
     detector = new FailureDetector(rtt);
     progress = new PeerProgress(replica);
+    confirmations = new Confirmations(replica, progress.version());
   }
 
   public String id() {
@@ -81,6 +84,10 @@ public final class Peer {
     return progress;
   }
 
+  public Confirmations confirmations() {
+    return confirmations;
+  }
+
   public PeerClock clock() {
     return clock;
   }
@@ -99,11 +106,11 @@ public final class Peer {
   }
 
   /**
-   * Returns a lower bound on the number of items that the peer holds of a log. The peer holds at
-   * least as much of its own current log as this node does.
+   * Returns how many items of a log the peer has {@linkplain Confirmations confirmed}. The peer
+   * confirms an item of its own current log by adding it.
    */
-  public int knownLength(String log) {
-    return log.equals(incarnation) ? replica.length(log) : progress.version().length(log);
+  public int confirmedLength(String log) {
+    return log.equals(incarnation) ? replica.length(log) : confirmations.length(log);
   }
 
   /**
@@ -120,7 +127,7 @@ public final class Peer {
    */
   public void refresh() {
     refreshIncarnation();
-    progress.clearAheadIfCaughtUp();
+    confirmations.refresh();
   }
 
   /** Discards the peer's progress and clock if a newer incarnation of the peer has become known. */
@@ -131,6 +138,7 @@ public final class Peer {
     }
     if (incarnation != null) {
       progress = new PeerProgress(replica);
+      confirmations = new Confirmations(replica, progress.version());
       clock = new PeerClock();
     }
     incarnation = latest;

@@ -7,9 +7,7 @@ import dev.glomers.gossip.logs.VersionVector;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The replication progress between this node and one incarnation of a peer, in both directions.
@@ -49,9 +47,6 @@ public final class PeerProgress {
 
   /** Whether the peer needs a batch even if nothing is new: to carry an ack, or after a loss. */
   private boolean batchRequested;
-
-  /** The time at which the peer was marked as ahead of this node, or null if it is not marked. */
-  private @Nullable Duration aheadSince;
 
   private boolean hasAppliedBatch;
 
@@ -174,38 +169,10 @@ public final class PeerProgress {
     arrivals.forEach(version::include);
   }
 
-  /**
-   * Records the version vector from the peer's sync message. The peer counts as ahead until {@link
-   * #clearAheadIfCaughtUp} finds that this node holds everything in that vector.
-   */
-  public void recordVersion(VersionVector reported, Duration now) {
+  /** Records the version vector from the peer's sync message. */
+  public void recordVersion(VersionVector reported) {
     version.merge(reported);
     matchCount = firstMissingIndex();
-    markAhead(now);
-  }
-
-  /** Records that the peer may hold arrivals that this node lacks. An earlier mark stays. */
-  public void markAhead(Duration now) {
-    if (aheadSince == null) {
-      aheadSince = now;
-    }
-  }
-
-  /**
-   * Removes the ahead mark if this node durably holds everything that the peer is known to hold.
-   */
-  public void clearAheadIfCaughtUp() {
-    if (aheadSince != null && replica.durableVersion().dominates(version)) {
-      aheadSince = null;
-    }
-  }
-
-  /**
-   * Returns the time since which the peer may have held arrivals that this node lacks, or empty if
-   * the peer is not ahead. Call {@link #clearAheadIfCaughtUp} first for an up-to-date result.
-   */
-  public Optional<Duration> aheadSince() {
-    return Optional.ofNullable(aheadSince);
   }
 
   /** Records that this node has just added the arrivals of the peer's batch to its replica. */

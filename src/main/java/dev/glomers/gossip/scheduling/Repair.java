@@ -13,7 +13,6 @@ import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -160,38 +159,45 @@ public final class Repair {
     }
   }
 
-  /** Sends a sync request to each peer whose reply, ack or items are overdue. */
+  /**
+   * Sends a sync request to each peer from which something is overdue. The checks need no order,
+   * because they all ask for the same request, and a peer has only one outstanding request.
+   */
   public void checkTimeouts() {
     Duration now = scheduler.now();
-    boolean requestedMissingItems = false;
     // Iterate over a copy, because a change of hub can add peers.
     for (Peer peer : List.copyOf(membership.knownPeers())) {
-      FailureDetector detector = peer.detector();
-      if (detector.hasTimedOut(now)) {
+      if (peer.detector().hasTimedOut(now)) {
         onTimeout(peer);
-        continue;
       }
-      if (detector.isSuspected()) {
-        // Only probe() contacts a suspect, at the slower retry interval.
-        continue;
+      // Only probe() contacts a suspect, at the slower retry interval.
+      if (!peer.detector().isSuspected()) {
+        requestSyncIfOverdue(peer, now);
+        // The report comes last, because the header of a sync request makes it unnecessary.
+        if (membership.role().isTarget(peer) && isEndOfRelayingDue(peer, now)) {
+          outbox.sendBatchNow(peer, "all nodes hold its items");
+        }
       }
-      boolean isTarget = membership.role().isTarget(peer);
-      if (detector.isRetryDue(now)) {
-        outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
-      } else if (peer.progress().pages().isSending()) {
-        requestSync(peer, "the peer has not confirmed a page of the backlog");
-      } else if (isTarget && isAwaitedByCatchUp(peer)) {
-        requestSync(peer, "it is catching up");
-      } else if (isTarget && isAckOverdue(peer, now)) {
-        requestSync(peer, "the peer's acknowledgement is overdue");
-      } else if (isTarget && isEndOfRelayingDue(peer, now)) {
-        outbox.sendBatchNow(peer, "all nodes hold its items");
-      } else if (isHubSilentWhileRelaying(peer, now)) {
-        requestSync(peer, "the hub has not confirmed that all nodes hold its items");
-      } else if (!requestedMissingItems) {
-        // Several peers usually hold the same missing items, so one request per check is enough.
-        requestedMissingItems = requestMissingItemsIfOverdue(peer, now);
-      }
+    }
+    requestMissingItemsIfOverdue(now);
+  }
+
+  private void requestSyncIfOverdue(Peer peer, Duration now) {
+    boolean isTarget = membership.role().isTarget(peer);
+    if (peer.detector().isRetryDue(now)) {
+      outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
+    }
+    if (peer.progress().pages().isSending()) {
+      requestSync(peer, "the peer has not confirmed a page of the backlog");
+    }
+    if (isTarget && isAwaitedByCatchUp(peer)) {
+      requestSync(peer, "it is catching up");
+    }
+    if (isTarget && isAckOverdue(peer, now)) {
+      requestSync(peer, "the peer's acknowledgement is overdue");
+    }
+    if (isHubSilentWhileRelaying(peer, now)) {
+      requestSync(peer, "the hub has not confirmed that all nodes hold its items");
     }
   }
 
@@ -217,21 +223,19 @@ public final class Repair {
   }
 
   /**
-   * Sends a sync request if the peer has been ahead of this node for longer than regular batches
-   * need to deliver an item over two hops. Returns whether the items were overdue.
+   * Sends a sync request if a peer has been ahead of this node for longer than regular batches need
+   * to deliver an item over two hops. Several peers usually hold the same missing items, so one
+   * request is enough.
    */
-  private boolean requestMissingItemsIfOverdue(Peer peer, Duration now) {
-    peer.progress().clearAheadIfCaughtUp();
-    Optional<Duration> aheadSince = peer.progress().aheadSince();
-    if (aheadSince.isEmpty()) {
-      return false;
+  private void requestMissingItemsIfOverdue(Duration now) {
+    for (Peer peer : membership.knownPeers()) {
+      peer.confirmations().refresh();
+      Duration deliveryTime = scale(config.interval(), 2).plus(peer.rtt().timeout());
+      if (!peer.detector().isSuspected() && peer.confirmations().isAheadFor(deliveryTime, now)) {
+        requestSync(peer, "the peer holds items that have not arrived");
+        return;
+      }
     }
-    Duration deliveryTime = scale(config.interval(), 2).plus(peer.rtt().timeout());
-    boolean isOverdue = isAfter(now, aheadSince.get().plus(deliveryTime));
-    if (isOverdue) {
-      requestSync(peer, "the peer holds items that have not arrived");
-    }
-    return isOverdue;
   }
 
   private void onTimeout(Peer peer) {

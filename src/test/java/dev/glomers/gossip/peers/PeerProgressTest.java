@@ -9,15 +9,12 @@ import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.protocol.Json;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PeerProgressTest {
-  private static final Duration NOW = Duration.ofSeconds(1);
-
   private final Replica replica = new Replica(new Incarnations("n1.1"), () -> false);
   private final PeerProgress progress = new PeerProgress(replica);
 
@@ -40,8 +37,6 @@ class PeerProgressTest {
   void newPeerIsBehindAndNeedsBatchButOwesNoAck() {
     assertThat(progress.isBehind()).isTrue();
     assertThat(progress.needsBatch()).isTrue();
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isEmpty();
     assertThat(progress.hasAckedAllSent()).isTrue();
   }
 
@@ -91,8 +86,6 @@ class PeerProgressTest {
     recordPeerSent(firstItems("n1.1", 2), firstItems("n3.1", 1));
     assertThat(progress.version().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
     assertThat(progress.isBehind()).isFalse();
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isEmpty();
   }
 
   @Test
@@ -102,30 +95,6 @@ class PeerProgressTest {
     assertThat(progress.isBehind()).isTrue();
     recordPeerSent(new Extent("=n3.1", 1, List.of()));
     assertThat(progress.isBehind()).isFalse();
-  }
-
-  @Test
-  void peerIsAheadUntilThisNodeHoldsItsWholeVersionVector() {
-    progress.recordVersion(Encoding.decodeVersion(Map.of("n1.1", 1, "n3.1", 2)), NOW);
-    assertThat(progress.version().length("n3.1")).isEqualTo(2);
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isPresent();
-    replica.addIfNew(new Item("n3.1", 2, Json.of("d")));
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isEmpty();
-  }
-
-  @Test
-  void senderOfDiscardedBatchIsAheadUntilItsItemsArrive() {
-    recordPeerSent(firstItems("n2.1", 3));
-    progress.markAhead(NOW);
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isPresent();
-    for (int i = 0; i < 3; i++) {
-      replica.addIfNew(new Item("n2.1", i + 1, Json.of(i)));
-    }
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isEmpty();
   }
 
   @Test
@@ -150,16 +119,5 @@ class PeerProgressTest {
     assertThat(persistentProgress.advanceAck()).isTrue();
     assertThat(persistentProgress.advanceAck()).isFalse();
     assertThat(persistentProgress.ack()).isEqualTo(9);
-  }
-
-  @Test
-  void aheadSinceKeepsTimeOfFirstReportUntilItemArrives() {
-    progress.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW);
-    progress.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW.plusSeconds(1));
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).contains(NOW);
-    replica.addIfNew(new Item("n9.1", 1, Json.of(1)));
-    progress.clearAheadIfCaughtUp();
-    assertThat(progress.aheadSince()).isEmpty();
   }
 }

@@ -56,16 +56,16 @@ class PeerTest {
   void ackCountsOnlyIfAddressedToCurrentIncarnation() {
     replica.appendOwn(Json.of("a"));
     peer.recordHeader(batchFrom("n2.1").to("n1.0").ack(1).at(7000).build(), NOW);
-    assertThat(peer.knownLength("n1.1")).isZero();
+    assertThat(peer.progress().version().length("n1.1")).isZero();
     peer.recordHeader(batchFrom("n2.1").ack(1).at(7000).build(), NOW);
-    assertThat(peer.knownLength("n1.1")).isEqualTo(1);
+    assertThat(peer.progress().version().length("n1.1")).isEqualTo(1);
   }
 
   @Test
   void peerIsAssumedToHoldItsOwnLog() {
     receiveFrom("n2.1");
     replica.addIfNew(new Item("n2.1", 1, Json.of("b")));
-    assertThat(peer.knownLength("n2.1")).isEqualTo(1);
+    assertThat(peer.confirmedLength("n2.1")).isEqualTo(1);
   }
 
   private long maxTransitMillis(String to, long at, long echo, long waited) {

@@ -37,7 +37,7 @@ class MembershipTest {
   }
 
   private void acknowledgeAll(Peer peer) {
-    peer.progress().recordVersion(replica.durableVersion(), NOW);
+    peer.progress().recordVersion(replica.durableVersion());
   }
 
   private static void makeSuspected(Peer peer) {
