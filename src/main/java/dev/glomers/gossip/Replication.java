@@ -17,6 +17,7 @@ import dev.glomers.gossip.scheduling.Membership;
 import dev.glomers.gossip.scheduling.Outbox;
 import dev.glomers.gossip.scheduling.Repair;
 import dev.glomers.gossip.scheduling.Repair.CatchUpFrom;
+import dev.glomers.gossip.scheduling.StallDetector;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
@@ -49,6 +50,7 @@ public final class Replication implements Observed {
   private final Items items;
   private final Replica replica;
   private final Membership membership;
+  private final StallDetector stall;
   private final Outbox outbox;
   private final Repair repair;
   private final StabilityTracker stability;
@@ -81,7 +83,8 @@ public final class Replication implements Observed {
         config.topology() == Topology.STAR
             ? Membership.star(cluster, config, replica, scheduler.now())
             : Membership.mesh(cluster, config, replica, scheduler.now());
-    outbox = new Outbox(bus, scheduler, config, replica, membership);
+    stall = new StallDetector(replica, config.storeDelay());
+    outbox = new Outbox(bus, scheduler, config, replica, membership, stall);
     repair = new Repair(scheduler, config, replica, membership, outbox);
     stability = new StabilityTracker(config, items, replica, membership);
     clientAcks = new ClientAcks(config, replica, membership, stability);
@@ -265,7 +268,7 @@ public final class Replication implements Observed {
         // Items in a sync reply are late already, so forwarding them can wait for a regular batch.
         applyBatch(peer, sync.batch(), scheduler.now().plus(config.interval()));
       }
-      repair.onSyncReply(peer);
+      repair.onSyncReply(peer, sync.batch());
     }
     peer.confirmations().recordReport(scheduler.now());
     updateStabilityAndClientAcks();
@@ -290,6 +293,7 @@ public final class Replication implements Observed {
   }
 
   private void onTick() {
+    stall.check(scheduler.now());
     repair.checkTimeouts();
     // A client's request may have been waiting for a peer that has just become suspected.
     clientAcks.completeSatisfied();

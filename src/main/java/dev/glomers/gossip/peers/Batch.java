@@ -32,6 +32,8 @@ import java.util.Optional;
  * @param log the payload: the encoded arrivals, in the order in which they reached the sender
  * @param relaying true if the sender, as the receiver's hub, does not know yet that all other nodes
  *     hold its arrivals; otherwise absent
+ * @param stalled true if the sender's disk or store accepts nothing at present, so that the sender
+ *     can neither forward nor acknowledge new arrivals; otherwise absent
  */
 public record Batch(
     String origin,
@@ -45,4 +47,9 @@ public record Batch(
     long within,
     long next,
     List<Extent> log,
-    Optional<Boolean> relaying) {}
+    Optional<Boolean> relaying,
+    Optional<Boolean> stalled) {
+  public boolean isFromStalledNode() {
+    return stalled.orElse(false);
+  }
+}

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only a reply clears a suspicion. Any other message from the peer does not prove that the peer
  * receives this node's messages.
+ *
+ * <p>A peer that reports that it is {@linkplain Batch#stalled stalled} is suspected at once, and a
+ * reply with that report clears nothing.
  */
 public final class FailureDetector {
   /** The number of consecutive timeouts after which the peer is suspected. */
@@ -92,10 +95,22 @@ public final class FailureDetector {
   /** Records a reply, which clears any suspicion. Returns whether the peer had been suspected. */
   public boolean recordReply() {
     boolean wasSuspected = suspected;
-    requestedAt = null;
-    consecutiveTimeouts = 0;
+    endRequest();
     suspected = false;
     return wasSuspected;
+  }
+
+  /** Records that the outstanding request has its reply, without clearing a suspicion. */
+  public void endRequest() {
+    requestedAt = null;
+    consecutiveTimeouts = 0;
+  }
+
+  /** Records the peer's report of a stall. Returns whether the peer has just become suspected. */
+  public boolean recordStall() {
+    boolean wasSuspected = suspected;
+    suspected = true;
+    return !wasSuspected;
   }
 
   /** Gives up on the outstanding request. Returns whether the peer has just become suspected. */

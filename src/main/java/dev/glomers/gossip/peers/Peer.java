@@ -49,6 +49,9 @@ public final class Peer {
   /** The value of {@link Batch#relaying} in this node's messages to the peer. */
   private boolean announcesRelaying;
 
+  /** The value of {@link Batch#stalled} in this node's messages to the peer. */
+  private boolean announcesStall;
+
   /**
    * Creates the view of a node about which nothing is known yet.
    *
@@ -96,8 +99,10 @@ public final class Peer {
     return announcesRelaying;
   }
 
-  public void setAnnouncesRelaying(boolean relaying) {
+  /** Sets the flags of this node's next message to the peer. */
+  public void announce(boolean relaying, boolean stalled) {
     announcesRelaying = relaying;
+    announcesStall = stalled;
   }
 
   /** Returns whether the peer's last message named the given node as the peer's hub. */
@@ -234,7 +239,8 @@ public final class Peer {
         forwardingDelay.toMillis(),
         timeToNextRound.toMillis(),
         payload,
-        announcesRelaying ? Optional.of(true) : Optional.empty());
+        announcesRelaying ? Optional.of(true) : Optional.empty(),
+        announcesStall ? Optional.of(true) : Optional.empty());
   }
 
   /**

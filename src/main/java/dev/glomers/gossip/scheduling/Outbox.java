@@ -28,6 +28,7 @@ public final class Outbox {
   private final SchedulingConfig config;
   private final Replica replica;
   private final Membership membership;
+  private final StallDetector stall;
 
   /** The time by which new arrivals should be sent, or null if no arrivals are waiting. */
   private @Nullable Duration batchDeadline;
@@ -45,12 +46,14 @@ public final class Outbox {
       Scheduler scheduler,
       SchedulingConfig config,
       Replica replica,
-      Membership membership) {
+      Membership membership,
+ StallDetector stall) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
     this.replica = replica;
     this.membership = membership;
+    this.stall = stall;
   }
 
   /** Schedules a flush of the new arrivals, with a deadline of one interval from now. */
@@ -184,14 +187,14 @@ public final class Outbox {
   }
 
   private Batch prepareHeader(Peer peer) {
-    peer.setAnnouncesRelaying(membership.isRelayingFor(peer));
+    peer.announce(membership.isRelayingFor(peer), stall.isStalled(now()));
     return peer.prepareSyncRequest(membership.role().hub(), now());
   }
 
   private Batch prepareBatch(Peer peer, Duration deadline) {
     Role role = membership.role();
     Duration forwardingDelay = role.forwardingDelay(peer, deadline, now());
-    peer.setAnnouncesRelaying(membership.isRelayingFor(peer));
+    peer.announce(membership.isRelayingFor(peer), stall.isStalled(now()));
     return peer.prepareBatch(role.hub(), now(), forwardingDelay, role.timeToNextRound(now()));
   }
 

@@ -100,7 +100,7 @@ public final class Repair {
 
   /**
    * Records the header of a message from a peer, and reacts if the header reveals a restart, a
-   * recovery or a change of hub. Returns false if an outdated incarnation sent the message.
+   * stall, a recovery or a change of hub. Returns false if an outdated incarnation sent the message.
    */
   public boolean acceptHeader(Peer peer, Batch batch) {
     peer.refreshIncarnation();
@@ -116,6 +116,11 @@ public final class Repair {
     if (hasRestarted) {
       // An outstanding request may have gone to the crashed incarnation, so always send a new one.
       outbox.sendSyncRequest(peer, "the peer has restarted");
+    }
+    if (batch.isFromStalledNode()) {
+      if (peer.detector().recordStall()) {
+        onSuspected(peer);
+      }
     } else if (peer.detector().isSuspected()) {
       // The link may work in one direction only. Only a reply proves that it works in both.
       requestSync(peer, "the suspected peer has sent a message");
@@ -139,15 +144,16 @@ public final class Repair {
   }
 
   /**
-   * Clears any suspicion of the peer, and sends the peer the arrivals that it lacks. The caller
+   * Clears any suspicion of a peer that is not stalled, and sends the peer the arrivals that it lacks. The caller
    * must have applied the reply's version vector and batch already.
    */
-  public void onSyncReply(Peer peer) {
+  public void onSyncReply(Peer peer, Batch batch) {
     if (replica.durableCount() > 0) {
       bootstrapping = false;
     }
-    boolean wasSuspected = peer.detector().recordReply();
-    if (wasSuspected) {
+    if (batch.isFromStalledNode()) {
+      peer.detector().endRequest();
+    } else if (peer.detector().recordReply()) {
       electHub();
       // The partition that has just healed may have hidden the other suspects too.
       membership.suspects().forEach(other -> requestSync(other, "another suspected peer is back"));
@@ -241,17 +247,21 @@ public final class Repair {
   private void onTimeout(Peer peer) {
     boolean becameSuspected = peer.detector().recordTimeout(scheduler.now());
     if (becameSuspected) {
-      if (peer.id().equals(membership.role().hub())) {
-        // Probe all candidates in parallel, instead of waiting for their timeouts one by one.
-        membership
-            .meetHubCandidates()
-            .forEach(candidate -> requestSync(candidate, "the hub does not respond"));
-      }
-      electHub();
-      completeCatchUpIfDone();
+      onSuspected(peer);
     } else if (!peer.detector().isSuspected()) {
       requestSync(peer, "the peer's sync reply is overdue");
     }
+  }
+
+  private void onSuspected(Peer peer) {
+    if (peer.id().equals(membership.role().hub())) {
+      // Probe all candidates in parallel, instead of waiting for their timeouts one by one.
+      membership
+          .meetHubCandidates()
+          .forEach(candidate -> requestSync(candidate, "the hub does not respond"));
+    }
+    electHub();
+    completeCatchUpIfDone();
   }
 
   /** Elects the hub again. If the hub changes, syncs with the peers that this node must serve. */
