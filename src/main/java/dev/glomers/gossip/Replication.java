@@ -138,8 +138,19 @@ public final class Replication implements Observed {
   }
 
   /**
-   * Checks that {@link #add} would accept an item, so that the caller can refuse a request before
+   * Checks that {@link #add} would accept the item, so that the caller can refuse a request before
    * changing its own state.
+   *
+   * @throws dev.glomers.protocol.RpcException with {@code MALFORMED_REQUEST} if the item is too
+   *     large or too deeply nested for a message, or as {@link #requireRoom()} does
+   */
+  public void requireRoom(Json item) {
+    ItemLimits.check(item);
+    requireRoom();
+  }
+
+  /**
+   * Checks that {@link #add} would accept a small item.
    *
    * @throws dev.glomers.protocol.RpcException with {@code TEMPORARILY_UNAVAILABLE} while the disk
    *     is full
@@ -162,9 +173,10 @@ public final class Replication implements Observed {
    *
    * @return a stage that completes once the item is replicated as widely as {@link
    *     GossipConfig#acknowledge()} requires
+   * @throws dev.glomers.protocol.RpcException if {@link #requireRoom(Json)} refuses the item
    */
   public CompletionStage<Void> add(Json item) {
-    requireRoom();
+    requireRoom(item);
     return append(item);
   }
 

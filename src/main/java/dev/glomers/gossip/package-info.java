@@ -49,9 +49,8 @@
  * </ul>
  *
  * <p>A message carries at most 1 MiB of arrivals, plus one item. A larger backlog goes ahead of its
- * batch in <i>pages</i>, one for each round trip, and the receiver applies the pages and the batch
- * in one step. The transfer ends once the pages outpace the new items. A single item must stay
- * below 63 MiB, because a node reads no line above 64 MiB.
+ * batch in <i>pages</i>, which {@code PageTransfer} explains. A node refuses an item that is too
+ * large or too deeply nested for a message; see {@code ItemLimits}.
  *
  * <h2>Normal operation</h2>
  *
