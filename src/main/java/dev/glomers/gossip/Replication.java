@@ -271,7 +271,7 @@ public final class Replication implements Observed {
     // Each log is named after an incarnation, so the version vector also reveals restarts.
     peerVersion.logNames().forEach(replica.incarnations()::observe);
     if (isForThisIncarnation(sync.batch())) {
-      peer.progress().pages().recordSync(sync, incarnation());
+      peer.pages().recordSync(sync);
     }
     if (sync.asks()) {
       outbox.sendSyncReply(peer);
@@ -336,13 +336,12 @@ public final class Replication implements Observed {
       repair.requestSync(peer, "the peer's batch was meant for an earlier incarnation");
       return;
     }
-    if (peer.progress().pages().isOvertaken(batch)) {
+    List<Arrival> arrivals = peer.pages().completeWith(batch).orElse(null);
+    if (arrivals == null) {
       return;
     }
-    List<Arrival> arrivals = Encoding.decode(batch.log());
     peer.progress().recordHeld(arrivals);
-    boolean anyWasNew = applyAll(peer.progress().pages().takeStaged());
-    anyWasNew |= applyAll(arrivals);
+    boolean anyWasNew = applyAll(arrivals);
     peer.progress().recordApplied(batch);
     persister.persist();
     if (anyWasNew && membership.isStar() && membership.isAnyTargetBehindExcept(peer)) {

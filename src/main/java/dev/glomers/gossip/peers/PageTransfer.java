@@ -2,20 +2,35 @@ package dev.glomers.gossip.peers;
 
 import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Encoding;
+import dev.glomers.gossip.logs.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries a large backlog to and from one incarnation of a peer, in {@link Page}s.
+ * Divides the arrivals for one incarnation of a peer into messages, and joins the arrivals from that
+ * incarnation again. A backlog that is too large for one batch goes ahead of the batch in {@link
+ * Page}s, one for each round trip. The transfer ends once the pages outpace the new items.
  *
- * <p>Each page travels in a sync request, and the reply confirms it. The receiver only
- * <i>stages</i> the pages. Once the rest of the backlog is small, the sender sends it as an
- * ordinary batch, and the receiver applies the pages with that batch in one step. All guarantees of
- * a batch therefore hold for a backlog of any size.
+ * <pre>{@code
+ * sender                              receiver
+ *   |--- sync request, page 1 ---------->|   stages page 1
+ *   |<-- sync reply, staged: page 1 -----|
+ *   |--- batch with the rest ----------->|   applies page 1 and the batch
+ * }</pre>
+ *
+ * <p><b>Invariant:</b> the receiver applies pages only in one step with a batch that completes
+ * them. The rest of the engine therefore sees only whole batches, and all guarantees of a batch hold
+ * for a backlog of any size. The sender keeps the invariant by starting each page or batch where the
+ * confirmed pages end. The receiver keeps it by discarding a batch that is older than a page.
  */
 public final class PageTransfer {
+  private final Replica replica;
+  private final PeerProgress progress;
+
+  // The sender's state.
+
   /** How many of this node's arrivals the peer has confirmed as staged or held. */
   private int confirmedEnd;
 
@@ -26,9 +41,13 @@ public final class PageTransfer {
   private int sentEnd;
 
   private long sentAtMillis;
+
+  /** Whether the last page is neither confirmed nor known to be lost. */
   private boolean pageInFlight;
 
-  private final List<Arrival> staged = new ArrayList<>();
+  // The receiver's state.
+
+  private List<Arrival> staged = new ArrayList<>();
 
   /** The greatest {@link Page#end} that this node has received. */
   private int stagedEnd;
@@ -36,8 +55,14 @@ public final class PageTransfer {
   /** The greatest {@link Page#total} that this node has staged. */
   private int stagedTotal;
 
-  int confirmedEnd(String ownIncarnation) {
-    return ownIncarnation.equals(confirmedFor) ? confirmedEnd : 0;
+  PageTransfer(Replica replica, PeerProgress progress) {
+    this.replica = replica;
+    this.progress = progress;
+  }
+
+  /** Returns whether the arrivals that the peer may lack are too large for one batch. */
+  public boolean needsPages() {
+    return replica.endOfPayload(progress.version(), payloadStart()) < replica.durableCount();
   }
 
   /** Returns whether this node has sent pages, but not yet the batch that completes them. */
@@ -45,26 +70,37 @@ public final class PageTransfer {
     return sentEnd > 0;
   }
 
-  /** Returns whether the last page is neither confirmed nor known to be lost. */
-  public boolean isPageInFlight() {
-    return pageInFlight;
-  }
-
-  void recordPageSent(Page page, Duration now) {
-    sentEnd = page.end();
+  /** Builds the first unconfirmed page and records it as sent, unless a page is in flight. */
+  public Optional<Page> preparePage(Duration now) {
+    if (pageInFlight) {
+      return Optional.empty();
+    }
+    sentEnd = replica.endOfPayload(progress.version(), payloadStart());
     sentAtMillis = now.toMillis();
     pageInFlight = true;
+    List<Arrival> arrivals = replica.missingFrom(progress.version(), payloadStart(), sentEnd);
+    return Optional.of(new Page(sentEnd, replica.durableCount(), Encoding.encode(arrivals)));
   }
 
-  void recordBatchSent() {
+  /** Returns the missing arrivals that no confirmed page has carried, and ends the transfer. */
+  List<Arrival> prepareBatchPayload() {
     sentEnd = 0;
     pageInFlight = false;
+    return replica.missingFrom(progress.version(), payloadStart());
+  }
+
+  private int payloadStart() {
+    return Math.max(progress.matchCount(), validConfirmedEnd());
+  }
+
+  private int validConfirmedEnd() {
+    return replica.ownLog().equals(confirmedFor) ? confirmedEnd : 0;
   }
 
   /** Records the page and the confirmation in a sync message that is meant for this incarnation. */
-  public void recordSync(Sync sync, String ownIncarnation) {
-    confirmedEnd = Math.max(confirmedEnd(ownIncarnation), sync.staged().orElse(0));
-    confirmedFor = ownIncarnation;
+  public void recordSync(Sync sync) {
+    confirmedEnd = Math.max(validConfirmedEnd(), sync.staged().orElse(0));
+    confirmedFor = replica.ownLog();
     // If the peer has received a later message but does not confirm the page, the page was lost.
     if (confirmedEnd >= sentEnd || sync.batch().echo() > sentAtMillis) {
       pageInFlight = false;
@@ -78,19 +114,21 @@ public final class PageTransfer {
   }
 
   /** Returns the value of {@link Sync#staged} for this node's next sync message. */
-  public Optional<Integer> confirmation() {
+  public Optional<Integer> stagedEnd() {
     return stagedEnd == 0 ? Optional.empty() : Optional.of(stagedEnd);
   }
 
-  /** Returns whether a batch is older than a page, and therefore cannot complete that page. */
-  public boolean isOvertaken(Batch batch) {
-    return batch.end() < stagedTotal;
-  }
-
-  /** Removes and returns the staged arrivals, which precede those of the next batch. */
-  public List<Arrival> takeStaged() {
-    List<Arrival> taken = new ArrayList<>(staged);
-    staged.clear();
-    return taken;
+  /**
+   * Removes the staged arrivals, and returns them followed by the arrivals of the batch. Returns
+   * empty if the batch is older than a page, and therefore cannot complete that page.
+   */
+  public Optional<List<Arrival>> completeWith(Batch batch) {
+    if (batch.end() < stagedTotal) {
+      return Optional.empty();
+    }
+    List<Arrival> arrivals = staged;
+    staged = new ArrayList<>();
+    arrivals.addAll(Encoding.decode(batch.log()));
+    return Optional.of(arrivals);
   }
 }

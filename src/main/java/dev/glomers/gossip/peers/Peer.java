@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * This node's view of one other node. A peer reads the headers of that node's messages and builds
  * the batches that go to that node.
  *
- * <p>The {@link PeerProgress}, the {@link Confirmations} and the {@link PeerClock} describe a
+ * <p>The {@link PeerProgress}, the {@link Confirmations}, the {@link PageTransfer} and the {@link PeerClock} describe a
  * single incarnation, and start afresh when the peer restarts. The round-trip time and the failure
  * detector outlast restarts.
  */
@@ -30,7 +30,8 @@ public final class Peer {
   private final FailureDetector detector;
   private PeerProgress progress;
   private Confirmations confirmations;
-  private PeerClock clock = new PeerClock();
+  private PageTransfer pages;
+  private PeerClock clock;
 
   /**
    * The incarnation that {@link #progress} and {@link #clock} describe, or null if none is known.
@@ -63,8 +64,14 @@ public final class Peer {
     rtt = new RttEstimator(sharedRtt);
     traffic = new Traffic(rtt);
     detector = new FailureDetector(rtt);
+    forgetIncarnation();
+  }
+
+  private void forgetIncarnation() {
     progress = new PeerProgress(replica);
     confirmations = new Confirmations(replica, progress.version());
+    pages = new PageTransfer(replica, progress);
+    clock = new PeerClock();
   }
 
   public String id() {
@@ -89,6 +96,10 @@ public final class Peer {
 
   public Confirmations confirmations() {
     return confirmations;
+  }
+
+  public PageTransfer pages() {
+    return pages;
   }
 
   public PeerClock clock() {
@@ -142,9 +153,7 @@ public final class Peer {
       return;
     }
     if (incarnation != null) {
-      progress = new PeerProgress(replica);
-      confirmations = new Confirmations(replica, progress.version());
-      clock = new PeerClock();
+      forgetIncarnation();
     }
     incarnation = latest;
   }
@@ -204,7 +213,7 @@ public final class Peer {
   public Batch prepareBatch(
       String ownHub, Duration now, Duration forwardingDelay, Duration timeToNextRound) {
     refreshIncarnation();
-    List<Extent> payload = Encoding.encode(progress.missingArrivals());
+    List<Extent> payload = Encoding.encode(pages.prepareBatchPayload());
     if (progress.hasAckedAllSent()) {
       traffic.startAwaitingAck(now);
     }

@@ -1,10 +1,8 @@
 package dev.glomers.gossip.peers;
 
 import dev.glomers.gossip.logs.Arrival;
-import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -28,7 +26,6 @@ import java.util.Queue;
  */
 public final class PeerProgress {
   private final Replica replica;
-  private final PageTransfer pages = new PageTransfer();
 
   /**
    * A lower bound on the peer's version vector, collected from the peer's acks, batches and sync
@@ -83,6 +80,10 @@ public final class PeerProgress {
     return version;
   }
 
+  int matchCount() {
+    return matchCount;
+  }
+
   /** Returns whether this node has a durable arrival that the peer is not known to hold. */
   public boolean isBehind() {
     return firstMissingIndex() < replica.durableCount();
@@ -96,36 +97,6 @@ public final class PeerProgress {
   /** Returns whether the next flush of the outbox must include a batch for this peer. */
   public boolean needsBatch() {
     return batchRequested || sentCount < replica.durableCount();
-  }
-
-  /**
-   * Returns the payload of the next batch: the persisted items and stability notices that the peer
-   * may lack.
-   */
-  List<Arrival> missingArrivals() {
-    return replica.missingFrom(version, payloadStart());
-  }
-
-  private int payloadStart() {
-    return Math.max(matchCount, pages.confirmedEnd(replica.ownLog()));
-  }
-
-  public PageTransfer pages() {
-    return pages;
-  }
-
-  /** Returns whether the arrivals that the peer may lack are too large for one batch. */
-  public boolean needsPages() {
-    return replica.endOfPayload(version, payloadStart()) < replica.durableCount();
-  }
-
-  /** Builds the first page that the peer has not confirmed, and records it as sent. */
-  public Page preparePage(Duration now) {
-    int end = replica.endOfPayload(version, payloadStart());
-    List<Arrival> arrivals = replica.missingFrom(version, payloadStart(), end);
-    Page page = new Page(end, replica.durableCount(), Encoding.encode(arrivals));
-    pages.recordPageSent(page, now);
-    return page;
   }
 
   /**
@@ -149,7 +120,6 @@ public final class PeerProgress {
     matchCount = firstMissingIndex();
     sentCount = replica.durableCount();
     batchRequested = false;
-    pages.recordBatchSent();
   }
 
   /**

@@ -148,11 +148,10 @@ public final class Outbox {
 
   private void sendBatchOrPage(Peer peer, Duration deadline) {
     peer.refreshIncarnation();
-    if (!peer.progress().needsPages()) {
+    if (peer.pages().needsPages()) {
+      peer.pages().preparePage(now()).ifPresent(page -> sendRequest(peer, page));
+    } else {
       bus.send(peer.id(), prepareBatch(peer, deadline));
-    } else if (!peer.progress().pages().isPageInFlight()) {
-      peer.detector().recordRequest(now());
-      sendSync(peer, /* asks= */ true, prepareHeader(peer), peer.progress().preparePage(now()));
     }
   }
 
@@ -164,14 +163,18 @@ public final class Outbox {
    */
   void sendSyncRequest(Peer peer, String reason) {
     bus.because(reason);
+    sendRequest(peer, null);
+  }
+
+  private void sendRequest(Peer peer, @Nullable Page page) {
     peer.detector().recordRequest(now());
-    sendSync(peer, /* asks= */ true, prepareHeader(peer), null);
+    sendSync(peer, /* asks= */ true, prepareHeader(peer), page);
   }
 
   public void sendSyncReply(Peer peer) {
     bus.because("the peer sent a sync request");
     peer.refreshIncarnation();
-    if (peer.progress().needsPages()) {
+    if (peer.pages().needsPages()) {
       sendSync(peer, /* asks= */ false, prepareHeader(peer), Page.ANNOUNCEMENT);
       sendBatchOrPage(peer, now());
     } else {
@@ -180,7 +183,7 @@ public final class Outbox {
   }
 
   private void sendSync(Peer peer, boolean asks, Batch batch, @Nullable Page page) {
-    Optional<Integer> staged = peer.progress().pages().confirmation();
+    Optional<Integer> staged = peer.pages().stagedEnd();
     bus.send(
         peer.id(),
         new Sync(asks, replica.encodeDurableVersion(), batch, Optional.ofNullable(page), staged));

@@ -159,7 +159,7 @@ public final class Repair {
       membership.suspects().forEach(other -> requestSync(other, "another suspected peer is back"));
     }
     completeCatchUpIfDone();
-    if (peer.progress().pages().isSending()
+    if (peer.pages().isSending()
         || (membership.role().isTarget(peer) && peer.progress().isBehind())) {
       outbox.sendBatchNow(peer, "the peer's sync reply shows that the peer is behind");
     }
@@ -193,7 +193,7 @@ public final class Repair {
     if (peer.detector().isRetryDue(now)) {
       outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
     }
-    if (peer.progress().pages().isSending()) {
+    if (peer.pages().isSending()) {
       requestSync(peer, "the peer has not confirmed a page of the backlog");
     }
     if (isTarget && isAwaitedByCatchUp(peer)) {
