@@ -3,9 +3,9 @@ package dev.glomers.gossip.peers;
 import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * The replication progress between this node and one incarnation of a peer, in both directions.
@@ -59,18 +59,23 @@ public final class PeerProgress {
   private int ack;
 
   /**
-   * The peer's batches that this node has applied but not yet counted in {@link #ack}, in order.
+   * The peer's batches that this node has applied but not yet counted in {@link #ack}, by the number
+   * of this node's arrivals that must be durable first. Repeated batches share an entry, so the map
+   * does not grow while this node only waits for its disk or store.
    */
-  private final Queue<AppliedBatch> unackedBatches = new ArrayDeque<>();
+  private final NavigableMap<Integer, AppliedBatch> unackedBatches = new TreeMap<>();
 
   /**
    * A batch from the peer that this node may acknowledge as soon as its contents are durable.
    *
    * @param end the batch's sequence number, which becomes the ack number
-   * @param requiredCount how many of this node's arrivals must be durable first
    * @param hadArrivals false for a batch that only carried an ack, and so needs no ack in return
    */
-  private record AppliedBatch(int end, int requiredCount, boolean hadArrivals) {}
+  private record AppliedBatch(int end, boolean hadArrivals) {
+    AppliedBatch join(AppliedBatch other) {
+      return new AppliedBatch(Math.max(end, other.end), hadArrivals || other.hadArrivals);
+    }
+  }
 
   PeerProgress(Replica replica) {
     this.replica = replica;
@@ -148,8 +153,8 @@ public final class PeerProgress {
   /** Records that this node has just added the arrivals of the peer's batch to its replica. */
   public void recordApplied(Batch batch) {
     hasAppliedBatch = true;
-    unackedBatches.add(
-        new AppliedBatch(batch.end(), replica.arrivalCount(), !batch.log().isEmpty()));
+    AppliedBatch applied = new AppliedBatch(batch.end(), !batch.log().isEmpty());
+    unackedBatches.merge(replica.arrivalCount(), applied, AppliedBatch::join);
   }
 
   /**
@@ -166,14 +171,17 @@ public final class PeerProgress {
    */
   public boolean advanceAck() {
     boolean peerExpectsAck = false;
-    while (!unackedBatches.isEmpty()
-        && unackedBatches.element().requiredCount() <= replica.durableCount()) {
-      AppliedBatch batch = unackedBatches.remove();
+    while (!unackedBatches.isEmpty() && unackedBatches.firstKey() <= replica.durableCount()) {
+      AppliedBatch batch = unackedBatches.pollFirstEntry().getValue();
       peerExpectsAck |= batch.hadArrivals();
       ack = Math.max(ack, batch.end());
     }
     matchCount = firstMissingIndex();
     return peerExpectsAck;
+  }
+
+  int unackedBatchCount() {
+    return unackedBatches.size();
   }
 
   int ack() {

@@ -120,4 +120,14 @@ class PeerProgressTest {
     assertThat(persistentProgress.advanceAck()).isFalse();
     assertThat(persistentProgress.ack()).isEqualTo(9);
   }
+
+  @Test
+  void repeatedBatchesTakeNoMemoryWhileTheirItemIsNotDurable() {
+    replica.trackDurability();
+    replica.addIfNew(new Item("n2.1", 1, Json.of(1)));
+    for (int repetition = 0; repetition < 10; repetition++) {
+      progress.recordApplied(batchFrom("n2.1").end(1).log(List.of(firstItems("n2.1", 1))).build());
+    }
+    assertThat(progress.unackedBatchCount()).isEqualTo(1);
+  }
 }
