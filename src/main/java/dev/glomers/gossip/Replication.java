@@ -46,7 +46,6 @@ public final class Replication implements Observed {
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final GossipConfig config;
-  private final boolean persistBeforeSending;
   private final Items items;
   private final Replica replica;
   private final Membership membership;
@@ -75,7 +74,6 @@ public final class Replication implements Observed {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
-    this.persistBeforeSending = persistBeforeSending;
     // The replica must exist first, because createItems may call incarnation() or length().
     replica = new Replica(incarnations, this::dropsItems);
     items = createItems.apply(this);
@@ -226,13 +224,12 @@ public final class Replication implements Observed {
 
   /**
    * Recovers the items that this node acknowledged to clients before a restart, as far as a
-   * responsive peer holds them. The returned stage is already complete if the node has persistence,
-   * or if its {@link Acknowledge} level never guaranteed that a peer holds those items.
+   * responsive peer holds them. The node asks its peers whatever its durability, because its journal or store may have lost items. The returned stage is already complete only if the {@link Acknowledge} level never guaranteed that a peer holds those items.
    */
   public CompletionStage<Void> recoverAcknowledgedItems() {
-    return persistBeforeSending || !config.acknowledge().waitsForPeers()
-        ? NonBlockingFuture.done()
-        : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
+    return config.acknowledge().waitsForPeers()
+        ? repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS)
+        : NonBlockingFuture.done();
   }
 
   /**

@@ -42,6 +42,16 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   }
 
   @Test
+  void nodeWithAJournalAlsoAsksItsPeersForAcknowledgedItems() {
+    persistBeforeSending = true;
+    Replication node = startNode(Topology.STAR, Acknowledge.REPLICATED);
+    var recovery = node.recoverAcknowledgedItems();
+    assertThat(recovery).isNotDone();
+    deliverSyncReply(node, "n0");
+    assertThat(recovery).isCompleted();
+  }
+
+  @Test
   void informedStaysPendingUntilAtLeastOnePeerReplies() {
     Replication node = startNode(Topology.MESH, Acknowledge.REACHABLE);
     var informed = node.informed().toCompletableFuture();
