@@ -68,7 +68,8 @@ public interface GossipConfig extends SchedulingConfig {
     /**
      * The node replies once the item is {@link #STORED} and every responsive peer that the node
      * sends to holds it. Those peers are all other nodes in a mesh, the hub for a leaf, and all
-     * leaves for the hub. A peer whose disk or store accepts nothing is not responsive. A node that can reach no peer still replies.
+     * leaves for the hub. A peer whose disk or store accepts nothing is not responsive. A node that
+     * can reach no peer still replies.
      */
     REACHABLE,
     /**

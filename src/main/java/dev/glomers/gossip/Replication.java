@@ -224,7 +224,9 @@ public final class Replication implements Observed {
 
   /**
    * Recovers the items that this node acknowledged to clients before a restart, as far as a
-   * responsive peer holds them. The node asks its peers whatever its durability, because its journal or store may have lost items. The returned stage is already complete only if the {@link Acknowledge} level never guaranteed that a peer holds those items.
+   * responsive peer holds them. The node asks its peers whatever its durability, because its
+   * journal or store may have lost items. The returned stage is already complete only if the {@link
+   * Acknowledge} level never guaranteed that a peer holds those items.
    */
   public CompletionStage<Void> recoverAcknowledgedItems() {
     return config.acknowledge().waitsForPeers()

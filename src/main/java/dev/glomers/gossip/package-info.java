@@ -163,10 +163,10 @@
  * Convergence needs only that no two incarnations that peers have seen items from share a number. A
  * node that has lost items fetches every item that any peer still holds.
  *
- * <p>A node whose disk or store has accepted nothing for 3 s is <i>stalled</i>, and says so in every
- * message. Its peers suspect it as if it were unreachable, so they choose another hub and replicate
- * without it. The stalled node still receives items when it is probed. Once a write succeeds, its
- * next sync reply clears the suspicion, and it gets its role back.
+ * <p>A node whose disk or store has accepted nothing for 3 s is <i>stalled</i>, and says so in
+ * every message. Its peers suspect it as if it were unreachable, so they choose another hub and
+ * replicate without it. The stalled node still receives items when it is probed. Once a write
+ * succeeds, its next sync reply clears the suspicion, and it gets its role back.
  *
  * <p>{@link dev.glomers.gossip.GossipConfig.Acknowledge} chooses how many copies of an item must
  * exist before the client gets its reply. A leaf sends only to its hub, so at a leaf only {@code

@@ -48,7 +48,7 @@ class ItemLimitsTest {
     for (int node = 0; node < 2; node++) {
       assertThat(cluster.request(node, "{'type':'read'}").body(ReadOk.class).messages()).hasSize(2);
     }
-    assertThat(cluster.logged()).isEmpty();
+    assertThat(cluster.logged()).singleElement().asString().contains("cannot be replicated");
   }
 
   @Test

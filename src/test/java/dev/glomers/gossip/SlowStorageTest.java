@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a cluster under steady load makes progress while its disks or stores are slow or stuck. */
+/**
+ * Tests that a cluster under steady load makes progress while its disks or stores are slow or
+ * stuck.
+ */
 class SlowStorageTest {
   private final SlowWrites writes = new SlowWrites();
 

@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * One record of a message, a journal or a key-value store: the JSON array {@code [name, from,
  * items]}. Only {@link Encoding} builds and interprets extents; the rest of the engine works with
- * {@link Arrival}s. An extent is a run of consecutive items, a stability notice, or a journal's start
- * marker.
+ * {@link Arrival}s. An extent is a run of consecutive items, a stability notice, or a journal's
+ * start marker.
  *
  * @param name the log's name, which {@link Encoding} marks if this extent is a stability notice
  * @param from in a run, the number of items that precede the run in its log. In a stability notice,
- *     the number of stable items. In a start marker, a group size: that many of the next records are
- *     recovered together or not at all.
+ *     the number of stable items. In a start marker, a group size: that many of the next records
+ *     are recovered together or not at all.
  * @param items the values of the run's items; empty in a stability notice and in a start marker
  */
 public record Extent(String name, int from, List<Json> items) implements Tuple {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Divides the arrivals for one incarnation of a peer into messages, and joins the arrivals from that
- * incarnation again. A backlog that is too large for one batch goes ahead of the batch in {@link
- * Page}s, one for each round trip. The transfer ends once the pages outpace the new items.
+ * Divides the arrivals for one incarnation of a peer into messages, and joins the arrivals from
+ * that incarnation again. A backlog that is too large for one batch goes ahead of the batch in
+ * {@link Page}s, one for each round trip. The transfer ends once the pages outpace the new items.
  *
  * <pre>{@code
  * sender                              receiver
@@ -21,9 +21,10 @@ import java.util.Optional;
  * }</pre>
  *
  * <p><b>Invariant:</b> the receiver applies pages only in one step with a batch that completes
- * them. The rest of the engine therefore sees only whole batches, and all guarantees of a batch hold
- * for a backlog of any size. The sender keeps the invariant by starting each page or batch where the
- * confirmed pages end. The receiver keeps it by discarding a batch that is older than a page.
+ * them. The rest of the engine therefore sees only whole batches, and all guarantees of a batch
+ * hold for a backlog of any size. The sender keeps the invariant by starting each page or batch
+ * where the confirmed pages end. The receiver keeps it by discarding a batch that is older than a
+ * page.
  */
 public final class PageTransfer {
   private final Replica replica;

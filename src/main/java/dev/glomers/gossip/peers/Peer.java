@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * This node's view of one other node. A peer reads the headers of that node's messages and builds
  * the batches that go to that node.
  *
- * <p>The {@link PeerProgress}, the {@link Confirmations}, the {@link PageTransfer} and the {@link PeerClock} describe a
- * single incarnation, and start afresh when the peer restarts. The round-trip time and the failure
- * detector outlast restarts.
+ * <p>The {@link PeerProgress}, the {@link Confirmations}, the {@link PageTransfer} and the {@link
+ * PeerClock} describe a single incarnation, and start afresh when the peer restarts. The round-trip
+ * time and the failure detector outlast restarts.
  */
 public final class Peer {
   /** The assumed maximum difference between the start times of a cluster's nodes. */

@@ -59,9 +59,9 @@ public final class PeerProgress {
   private int ack;
 
   /**
-   * The peer's batches that this node has applied but not yet counted in {@link #ack}, by the number
-   * of this node's arrivals that must be durable first. Repeated batches share an entry, so the map
-   * does not grow while this node only waits for its disk or store.
+   * The peer's batches that this node has applied but not yet counted in {@link #ack}, by the
+   * number of this node's arrivals that must be durable first. Repeated batches share an entry, so
+   * the map does not grow while this node only waits for its disk or store.
    */
   private final NavigableMap<Integer, AppliedBatch> unackedBatches = new TreeMap<>();
 

@@ -47,7 +47,7 @@ public final class Outbox {
       SchedulingConfig config,
       Replica replica,
       Membership membership,
- StallDetector stall) {
+      StallDetector stall) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;

@@ -100,7 +100,8 @@ public final class Repair {
 
   /**
    * Records the header of a message from a peer, and reacts if the header reveals a restart, a
-   * stall, a recovery or a change of hub. Returns false if an outdated incarnation sent the message.
+   * stall, a recovery or a change of hub. Returns false if an outdated incarnation sent the
+   * message.
    */
   public boolean acceptHeader(Peer peer, Batch batch) {
     peer.refreshIncarnation();
@@ -144,8 +145,8 @@ public final class Repair {
   }
 
   /**
-   * Clears any suspicion of a peer that is not stalled, and sends the peer the arrivals that it lacks. The caller
-   * must have applied the reply's version vector and batch already.
+   * Clears any suspicion of a peer that is not stalled, and sends the peer the arrivals that it
+   * lacks. The caller must have applied the reply's version vector and batch already.
    */
   public void onSyncReply(Peer peer, Batch batch) {
     if (replica.durableCount() > 0) {
