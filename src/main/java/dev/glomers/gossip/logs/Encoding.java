@@ -4,7 +4,6 @@ import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Arrival.StabilityNotice;
 import dev.glomers.protocol.Json;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -41,7 +40,7 @@ public final class Encoding {
         }
         extents.get(extents.size() - 1).items().add(item.value());
       } else {
-        extents.add(new Extent(encodedName(arrival), arrival.end(), List.of()));
+        extents.add(new Extent(NOTICE_PREFIX + arrival.log(), arrival.end(), List.of()));
       }
     }
     return extents;
@@ -89,19 +88,10 @@ public final class Encoding {
     return extent.items().isEmpty() && !isNotice(extent.name());
   }
 
-  /**
-   * Encodes a version vector, omitting counts of zero.
-   *
-   * @param fieldOrder one arrival of the right log and type for each field to write
-   */
-  static Map<String, Integer> encodeVersion(VersionVector version, List<Arrival> fieldOrder) {
-    Map<String, Integer> fields = new LinkedHashMap<>();
-    for (Arrival arrival : fieldOrder) {
-      int count = version.countFor(arrival);
-      if (count > 0) {
-        fields.put(encodedName(arrival), count);
-      }
-    }
+  /** Encodes a version vector, omitting counts of zero. */
+  static Map<String, Integer> encodeVersion(VersionVector version) {
+    Map<String, Integer> fields = version.lengths();
+    version.stableLengths().forEach((log, length) -> fields.put(NOTICE_PREFIX + log, length));
     return fields;
   }
 
@@ -116,10 +106,6 @@ public final class Encoding {
           }
         });
     return version;
-  }
-
-  private static String encodedName(Arrival arrival) {
-    return arrival instanceof Item ? arrival.log() : NOTICE_PREFIX + arrival.log();
   }
 
   private static boolean isNotice(String encodedName) {

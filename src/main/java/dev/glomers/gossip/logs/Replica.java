@@ -41,12 +41,6 @@ public final class Replica {
 
   private final Map<String, Log> logsByName = new HashMap<>();
 
-  /**
-   * The first item and the first stability notice of each log, in arrival order. An encoded version
-   * vector lists its fields in this order.
-   */
-  private final List<Arrival> firstArrivals = new ArrayList<>();
-
   /** The version vector of all arrivals, durable or not. */
   private final VersionVector version = new VersionVector();
 
@@ -143,7 +137,7 @@ public final class Replica {
 
   /** Returns the version vector of the durable arrivals in the form that a sync message carries. */
   public Map<String, Integer> encodeDurableVersion() {
-    return Encoding.encodeVersion(durableVersion, firstArrivals);
+    return Encoding.encodeVersion(durableVersion);
   }
 
   /** Appends a value to this node's own log, and returns the new item. */
@@ -182,7 +176,6 @@ public final class Replica {
     Item item = new Item(log.name(), log.itemIndexes().size() + 1, value);
     if (item.end() == 1) {
       incarnations.observe(log.name());
-      firstArrivals.add(item);
     }
     log.itemIndexes().add(arrivals.size());
     appendArrival(item);
@@ -196,11 +189,7 @@ public final class Replica {
     if (end <= stableLength(log)) {
       return false;
     }
-    StabilityNotice notice = new StabilityNotice(log, end);
-    if (stableLength(log) == 0) {
-      firstArrivals.add(notice);
-    }
-    appendArrival(notice);
+    appendArrival(new StabilityNotice(log, end));
     return true;
   }
 

@@ -33,8 +33,16 @@ public final class VersionVector {
 
   /** Returns a copy of the lengths of all non-empty logs, in the order of first inclusion. */
   public Map<String, Integer> lengths() {
+    return valuesOf(lengths);
+  }
+
+  Map<String, Integer> stableLengths() {
+    return valuesOf(stableLengths);
+  }
+
+  private static Map<String, Integer> valuesOf(Map<String, Count> counts) {
     Map<String, Integer> copy = new LinkedHashMap<>();
-    lengths.forEach((log, count) -> copy.put(log, count.value));
+    counts.forEach((log, count) -> copy.put(log, count.value));
     return copy;
   }
 

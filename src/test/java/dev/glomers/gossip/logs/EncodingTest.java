@@ -80,7 +80,6 @@ class EncodingTest {
     VersionVector version = Encoding.decodeVersion(fields);
     assertThat(version.lengths()).isEqualTo(Map.of("n1.1", 2));
     assertThat(version.stableLength("n1.1")).isEqualTo(1);
-    List<Arrival> fieldOrder = List.of(item("n1.1", 1), new StabilityNotice("n1.1", 1));
-    assertThat(Encoding.encodeVersion(version, fieldOrder)).isEqualTo(fields);
+    assertThat(Encoding.encodeVersion(version)).isEqualTo(fields);
   }
 }
