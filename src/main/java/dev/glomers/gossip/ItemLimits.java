@@ -18,7 +18,7 @@ final class ItemLimits {
   private ItemLimits() {}
 
   static void check(Json item) {
-    if (item.length() > MAX_MEBIBYTES << 20) {
+    if (item.length() > (MAX_MEBIBYTES << 20)) {
       throw refusal("is larger than " + MAX_MEBIBYTES + " MiB");
     }
     if (item.length() > MAX_DEPTH && depthOf(item.toString()) > MAX_DEPTH) {

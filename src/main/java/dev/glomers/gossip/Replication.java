@@ -225,13 +225,15 @@ public final class Replication implements Observed {
   /**
    * Recovers the items that this node acknowledged to clients before a restart, as far as a
    * responsive peer holds them. The node asks its peers whatever its durability, because its
-   * journal or store may have lost items. The returned stage is already complete only if the {@link
-   * Acknowledge} level never guaranteed that a peer holds those items.
+   * journal or store may have lost items. The stage waits for peers only where the {@link
+   * Acknowledge} level makes a write wait for them too.
    */
   public CompletionStage<Void> recoverAcknowledgedItems() {
-    return config.acknowledge().waitsForPeers()
-        ? repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS)
-        : NonBlockingFuture.done();
+    return switch (config.acknowledge()) {
+      case RECEIVED, STORED -> NonBlockingFuture.done();
+      case REACHABLE -> repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
+      case REPLICATED, ALL -> repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS_AND_AT_LEAST_ONE);
+    };
   }
 
   /**

@@ -52,8 +52,15 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   }
 
   @Test
+  void isolatedNodeStopsWaitingForAcknowledgedItemsAtTheLevelReachable() {
+    var recovery = startNode(Topology.STAR, Acknowledge.REACHABLE).recoverAcknowledgedItems();
+    time.advance(Duration.ofSeconds(30));
+    assertThat(recovery).isCompleted();
+  }
+
+  @Test
   void informedStaysPendingUntilAtLeastOnePeerReplies() {
-    Replication node = startNode(Topology.MESH, Acknowledge.REACHABLE);
+    Replication node = startNode(Topology.MESH, Acknowledge.REPLICATED);
     var informed = node.informed().toCompletableFuture();
     time.advance(Duration.ofSeconds(30));
     assertThat(informed).isNotDone();

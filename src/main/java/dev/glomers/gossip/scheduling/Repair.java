@@ -32,8 +32,10 @@ public final class Repair {
   public enum CatchUpFrom {
     /** Every peer that this node sends batches to, however long that takes. */
     ALL_TARGETS,
-    /** Every unsuspected peer that this node sends batches to, and at least one peer. */
-    RESPONSIVE_TARGETS
+    /** Every unsuspected peer that this node sends batches to, which may be none. */
+    RESPONSIVE_TARGETS,
+    /** The same peers, but at least one, however long that takes. */
+    RESPONSIVE_TARGETS_AND_AT_LEAST_ONE
   }
 
   private record CatchUp(CatchUpFrom from, CompletableFuture<Void> done) {}
@@ -363,10 +365,13 @@ public final class Repair {
     if (awaited.isEmpty()) {
       return true;
     }
-    boolean anyTargetResponded = awaited.size() < targets.size();
-    return from == CatchUpFrom.RESPONSIVE_TARGETS
-        && anyTargetResponded
-        && awaited.stream().allMatch(peer -> peer.detector().isSuspected());
+    boolean awaitsOnlySuspects = awaited.stream().allMatch(peer -> peer.detector().isSuspected());
+    return switch (from) {
+      case ALL_TARGETS -> false;
+      case RESPONSIVE_TARGETS -> awaitsOnlySuspects;
+      case RESPONSIVE_TARGETS_AND_AT_LEAST_ONE ->
+          awaitsOnlySuspects && awaited.size() < targets.size();
+    };
   }
 
   private boolean isAwaitedByCatchUp(Peer peer) {
