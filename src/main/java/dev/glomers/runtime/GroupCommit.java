@@ -40,6 +40,9 @@ public final class GroupCommit {
   /** True while a write is in progress, and during the delay before a failed write is retried. */
   private boolean writing;
 
+  /** Whether {@link #write} was called after the changes were last collected. */
+  private boolean isWriteRequested;
+
   /** Why the most recently finished write failed, or null if it succeeded. */
   private @Nullable String writeFailure;
 
@@ -50,8 +53,8 @@ public final class GroupCommit {
    *
    * @param replace true if the records replace the whole journal, as a snapshot does; false if they
    *     are appended
-   * @param records the records to write; see {@link Storage#append}. An empty list leaves the
-   *     journal unchanged, so the snapshot of an empty state needs a record too.
+   * @param records the records to write; see {@link Storage#append}. An empty list means that
+   *     nothing has changed, so the snapshot of an empty state needs a record too.
    * @param durable a callback that runs once the records are durable, or immediately if there are
    *     no records. It does not run if the write fails.
    */
@@ -104,12 +107,26 @@ public final class GroupCommit {
   /**
    * Writes the unsaved changes immediately, or after the current write if one is in progress. If
    * collecting or encoding the changes throws, the waiting actions remain for the next call.
+   *
+   * @throws IllegalStateException if the changes are a snapshot without records
    */
   public void write() {
-    if (writing) {
-      return;
+    isWriteRequested = true;
+    if (!writing) {
+      writeChanges();
     }
+  }
+
+  private void writeChanges() {
+    // After each write, this method also asks for changes that no caller has announced.
+    boolean expectsChanges = isWriteRequested && storage != null;
+    isWriteRequested = false;
     Changes changes = unsavedChanges.get();
+    if (expectsChanges && changes.replace() && changes.records().isEmpty()) {
+      throw new IllegalStateException(
+          "a snapshot without records would leave the old journal in place; give an empty state a"
+              + " record, or set replace to false if nothing has changed");
+    }
     if (storage == null || changes.records().isEmpty()) {
       List<Runnable> actions = takeWaitingActions();
       runReportingExceptions(changes.durable());
@@ -157,6 +174,6 @@ public final class GroupCommit {
 
   private void startNextWrite() {
     writing = false;
-    write();
+    writeChanges();
   }
 }

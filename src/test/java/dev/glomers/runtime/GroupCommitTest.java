@@ -121,6 +121,23 @@ class GroupCommitTest {
   }
 
   @Test
+  void snapshotWithoutRecordsIsRefusedInsteadOfAcknowledged() {
+    replace = true;
+    assertThatThrownBy(() -> commit.whenDurable(() -> events.add("acknowledged")))
+        .hasMessageContaining("a snapshot without records");
+    assertThat(events).isEmpty();
+  }
+
+  @Test
+  void stateThatOnlyWritesSnapshotsMayHaveNoRecordsAfterAWrite() {
+    replace = true;
+    makeChange(1);
+    completeWrite();
+    assertThat(events)
+        .containsExactly("replace [1]", "durable [1]", "acknowledged 1", "durable []");
+  }
+
+  @Test
   void withoutStorageChangesCountAsDurableImmediately() {
     GroupCommit withoutStorage = new GroupCommit(null, scheduler, this::unsavedChanges);
     unsaved.add(1);
