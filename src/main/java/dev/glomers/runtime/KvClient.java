@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operation fails with an {@link RpcException} that carries the store's error code, or {@link
  * ErrorCode#TIMEOUT} if no reply arrives in time. An operation that timed out may still take
- * effect. A stored value that does not fit the requested type causes {@link
- * ErrorCode#MALFORMED_REQUEST}.
+ * effect. A stored value that does not fit the requested type is a bug of the node and not of its
+ * client, so it causes {@link ErrorCode#CRASH}.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/services.md">Maelstrom's
  *     services</a>
@@ -145,7 +145,7 @@ public final class KvClient {
         .handle(
             (reply, failure) -> {
               if (failure == null) {
-                return Optional.of(convert.apply(reply.value()));
+                return Optional.of(convertStored(key, reply.value(), convert));
               }
               RpcException error = RpcException.from(failure);
               if (error.is(ErrorCode.KEY_DOES_NOT_EXIST)) {
@@ -153,6 +153,21 @@ public final class KvClient {
               }
               throw error;
             });
+  }
+
+  private <T> T convertStored(Object key, Json stored, Function<Json, T> convert) {
+    try {
+      return convert.apply(stored);
+    } catch (RpcException unfit) {
+      String text =
+          "the value of key "
+              + Json.of(key)
+              + " in "
+              + service
+              + " does not fit the requested type";
+      // A node logs an error that has a cause.
+      throw RpcException.from(new IllegalStateException(text + ": " + unfit.getMessage(), unfit));
+    }
   }
 
   /** Sets the value of a key unconditionally, and creates the key if it does not exist. */
@@ -211,8 +226,8 @@ public final class KvClient {
 
     Update(Object key, Function<Json, T> convert, Function<Optional<T>, T> change) {
       this.key = Json.of(key);
-      this.convert = convert;
-      this.change = stored -> change.apply(stored.map(convert));
+      this.convert = stored -> convertStored(key, stored, convert);
+      this.change = stored -> change.apply(stored.map(this.convert));
     }
 
     CompletionStage<T> run() {

@@ -103,7 +103,16 @@ class KvClientTest {
   void readFailsIfTheValueHasTheWrongType() {
     CompletionStage<Optional<Long>> read = kv.read("k", Long.class);
     reply("'type':'read_ok','value':'text'");
-    assertThat(outcome(read)).isEqualTo("error 12");
+    assertThat(outcome(read)).isEqualTo("error 13");
+    assertThat(read.handle((value, failure) -> RpcException.from(failure).getMessage()))
+        .isCompletedWithValueMatching(text -> text.contains("key \"k\" in lin-kv does not fit"));
+  }
+
+  @Test
+  void updateDoesNotBlameTheClientForAStoredValueOfTheWrongType() {
+    CompletionStage<Long> update = kv.update("k", Long.class, value -> 1L);
+    reply("'type':'read_ok','value':'text'");
+    assertThat(outcome(update)).isEqualTo("error 13");
   }
 
   @Test
