@@ -32,7 +32,6 @@ import java.util.Set;
  *       with half of a surrogate pair. Neither binding accepts a fraction for an integer.
  *   <li>The mapper refuses JSON that is nested about 1,000 levels deep or more.
  *   <li>Only the mapper applies a {@code @JsonValue} method to the whole body of a message.
- *   <li>The fast binding ignores a {@code @JsonValue} method of a collection class.
  * </ul>
  */
 public final class BindingChoice {

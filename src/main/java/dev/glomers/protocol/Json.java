@@ -34,6 +34,9 @@ public final class Json {
   /** JSON's {@code null}. */
   public static final Json NULL = ofTrustedText("null");
 
+  /** Leaves ten levels for the messages, snapshots and journal records that enclose a payload. */
+  private static final int MAX_PAYLOAD_DEPTH = JsonReader.MAX_DEPTH - 10;
+
   private static final int NOT_SMALL = -1;
 
   /**
@@ -80,6 +83,23 @@ public final class Json {
     }
     JsonWriter out = new JsonWriter().value(value);
     return new Json(out.toByteArray());
+  }
+
+  /**
+   * Converts a value like {@link #of}, for a node that will enclose it in its own messages or
+   * journal records. Those must stay within the depth that a node can read.
+   *
+   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} if the value is nested more than
+   *     9,990 levels deep
+   */
+  public static Json ofPayload(Object value) {
+    Json json = of(value);
+    if (json.isNestedDeeperThan(MAX_PAYLOAD_DEPTH)) {
+      throw new RpcException(
+          ErrorCode.MALFORMED_REQUEST,
+          "too deep to replicate: more than " + MAX_PAYLOAD_DEPTH + " levels of nesting");
+    }
+    return json;
   }
 
   /**
@@ -171,6 +191,33 @@ public final class Json {
   /** Returns the length of this value's UTF-8 text, in bytes. */
   public int length() {
     return text.length;
+  }
+
+  /** Returns whether this value has more than the given number of levels of arrays and objects. */
+  private boolean isNestedDeeperThan(int levels) {
+    if (text.length / 2 <= levels) {
+      return false; // Each level takes two brackets.
+    }
+    int depth = 0;
+    boolean isInString = false;
+    boolean isEscaped = false;
+    for (byte character : text) {
+      if (isEscaped) {
+        isEscaped = false;
+      } else if (character == '"') {
+        isInString = !isInString;
+      } else if (isInString) {
+        isEscaped = character == '\\';
+      } else if (character == '[' || character == '{') {
+        depth++;
+      } else if (character == ']' || character == '}') {
+        depth--;
+      }
+      if (depth > levels) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Copies this value's UTF-8 text into {@code target}, starting at index {@code offset}. */

@@ -34,7 +34,7 @@ public final class JsonWriter extends JsonBuffer {
       string(string);
     } else if (value == null || value instanceof Boolean || value instanceof BigInteger) {
       raw(String.valueOf(value).getBytes(UTF_8));
-    } else if (value instanceof Record) {
+    } else if (value instanceof Record || hasOwnJsonForm(value.getClass())) {
       writeCustomType(value);
     } else if (value instanceof Optional<?> optional) {
       value(optional.orElse(null));
@@ -48,6 +48,12 @@ public final class JsonWriter extends JsonBuffer {
       writeCustomType(value);
     }
     return this;
+  }
+
+  /** Returns whether annotations decide how a class is written, even if it is a collection. */
+  private static boolean hasOwnJsonForm(Class<?> type) {
+    return !type.getName().startsWith("java.")
+        && (Reflection.jsonValueMethod(type).isPresent() || BindingChoice.mapperTakesOver(type));
   }
 
   private void writeArray(Collection<?> elements) {

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.protocol.wire.Codec;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,6 +70,53 @@ class UnusualValuesTest {
     public int hashCode() {
       return 0;
     }
+  }
+
+  static class Path extends ArrayList<String> {
+    private static final long serialVersionUID = 1L;
+
+    @JsonCreator
+    static Path parse(String text) {
+      Path path = new Path();
+      path.addAll(List.of(text.split("/", -1)));
+      return path;
+    }
+
+    @JsonValue
+    String text() {
+      return String.join("/", this);
+    }
+  }
+
+  /** Has its annotation on a field, which only the mapper implements. */
+  static class NamedMap extends HashMap<String, Integer> {
+    private static final long serialVersionUID = 1L;
+
+    @JsonValue final String name;
+
+    NamedMap(String name) {
+      this.name = name;
+    }
+  }
+
+  record Located(Path path) {}
+
+  @Test
+  void collectionIsWrittenAsItsJsonValue() {
+    Located body = new Located(Path.parse("a/b"));
+
+    assertThat(Json.of(body)).hasToString("{\"path\":\"a/b\"}");
+    assertThat(transmit(body).body(Located.class)).isEqualTo(body);
+    assertThat(Json.of(new NamedMap("empty"))).hasToString("\"empty\"");
+  }
+
+  @Test
+  void bracketsInStringsDoNotCountTowardTheDepthOfAPayload() {
+    Json text = Json.of("\"" + "[".repeat(30_000));
+    Json deep = Json.ofTrustedText("[\"\\\\\"," + "[".repeat(9_990) + "]".repeat(9_991));
+
+    assertThat(Json.ofPayload(text)).isSameAs(text);
+    assertThatThrownBy(() -> Json.ofPayload(deep)).hasMessageContaining("9990 levels");
   }
 
   @Test

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonReader {
   /** The deepest nesting allowed within a value that is skipped or copied. */
-  private static final int MAX_DEPTH = 10_000;
+  public static final int MAX_DEPTH = 10_000;
 
   /** A stack overflow at a lesser depth is a bug of the caller, and not the fault of the text. */
   private static final int MIN_OVERFLOW_DEPTH = 100;
