@@ -35,8 +35,8 @@ public final class Agreement<R> {
   private final PersistentState state;
   private final ActiveClients clients;
 
-  /** The ID of this node's client session. No other node or earlier incarnation has the same ID. */
-  private final String session;
+  /** The ID of this node's current client session. No other session ever has the same ID. */
+  private String session;
 
   /** No snapshot is taken until the commands after the last one exceed this size, in bytes. */
   private final long minBytesBetweenSnapshots;
@@ -71,7 +71,7 @@ public final class Agreement<R> {
    * The most recent snapshot. The log keeps the entries that this snapshot covers until the next
    * snapshot is taken, unless the snapshot came from the journal or from the leader.
    */
-  private Snapshot latestSnapshot;
+  private Snapshot latestSnapshot = Snapshot.EMPTY;
 
   /** The total size, in bytes, of the commands that were applied after the latest snapshot. */
   private long bytesSinceSnapshot;
@@ -96,23 +96,21 @@ public final class Agreement<R> {
     this.session = session;
     this.minBytesBetweenSnapshots = minBytesBetweenSnapshots;
     this.onSubmit = onSubmit;
-    latestSnapshot = state.snapshot();
   }
 
   /**
    * Submits a command to the replicated state machine. The command is applied at most once, and
    * after every command whose result any node had returned before this call.
    *
-   * @param command any value that can be written as JSON
+   * @param command a value that {@link Json#ofPayload} accepts; this method throws for any other
    * @return a stage that completes with the command's result, and stays incomplete while no
    *     majority is reachable. It fails with the exception that the state machine threw, with
    *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, with {@link
-   *     ErrorCode#CRASH} if this node cannot write its journal and the command may still be
-   *     applied, or with {@link ErrorCode#TIMEOUT} if the command was applied but its result is
-   *     unknown
+   *     ErrorCode#CRASH} if this node cannot tell whether it will be applied, or with {@link
+   *     ErrorCode#TIMEOUT} if the command was applied but its result is unknown
    */
   public CompletionStage<R> submit(Object command) {
-    Submission<R> submission = new Submission<>(Json.of(command), new NonBlockingFuture<>());
+    Submission<R> submission = new Submission<>(Json.ofPayload(command), new NonBlockingFuture<>());
     queued.add(submission);
     onSubmit.run();
     return submission.result();
@@ -127,7 +125,7 @@ public final class Agreement<R> {
    */
   public CompletionStage<R> submitFor(String client, Object command) {
     // A command that cannot be encoded must not leave its client marked as waiting.
-    Json encoded = Json.of(command);
+    Json encoded = Json.ofPayload(command);
     Runnable endRequest = clients.beginRequest(client);
     return submit(encoded).whenComplete((result, failure) -> endRequest.run());
   }
@@ -242,11 +240,27 @@ public final class Agreement<R> {
     commitIndex = latestSnapshot.lastIncludedIndex();
     machineState.clear();
     machineState.putAll(latestSnapshot.decodeMachineState());
-    while (lastAppliedSerialNumber < state.lastSerialNumber(session)) {
+    long lastIncluded = latestSnapshot.lastSerialNumbers().getOrDefault(session, 0L);
+    if (lastIncluded < lastAppliedSerialNumber) {
+      replaceSession();
+      return;
+    }
+    while (lastAppliedSerialNumber < lastIncluded) {
       removeOldestProposed()
           .fail(
               ErrorCode.TIMEOUT,
               "the command was applied, but this node received a snapshot instead of the result");
+    }
+  }
+
+  /** Abandons a session whose applied commands are lost, because no leader could continue it. */
+  private void replaceSession() {
+    List<Submission<R>> abandoned = List.copyOf(proposed);
+    proposed.clear();
+    session += "+";
+    lastAppliedSerialNumber = 0;
+    for (Submission<R> submission : abandoned) {
+      submission.fail(ErrorCode.CRASH, "the cluster has lost earlier commands of this node");
     }
   }
 

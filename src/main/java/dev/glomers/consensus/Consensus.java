@@ -39,15 +39,10 @@ import java.util.function.BiFunction;
  * on.request(Write.class, write -> register.submit(write.value()).thenApply(WriteOk::new));
  * }</pre>
  *
- * <p>The code is meant to be read beside the paper (Ongaro and Ousterhout, <i>In Search of an
- * Understandable Consensus Algorithm</i>, extended version, 2014) and Ongaro's dissertation
- * (<i>Consensus: Bridging Theory and Practice</i>, 2014). Sections and figures are the paper's,
- * unless the dissertation is named.
- *
  * <ul>
  *   <li>{@link Messages} and {@link PersistentState} are the RPCs and the state of figure 2.
- *   <li>{@link Raft} is one server. It tracks terms and runs elections, whose votes {@link
- *       VoteTally} counts.
+ *   <li>{@link Raft} is one server. It runs elections, for which {@link Terms} chooses the term and
+ *       {@link VoteTally} counts the votes.
  *   <li>{@link Leader} and {@link Follower} are the two sides of log replication.
  *   <li>{@link Agreement} accepts commands, applies the committed ones and takes snapshots.
  *   <li>{@link TimingPolicy} and {@link ActiveClients} decide when messages are sent, and {@link
@@ -60,7 +55,8 @@ import java.util.function.BiFunction;
  * <p>At most once in each interval, the leader sends a follower the new entries and the commit
  * index. The follower replies shortly before the leader's next message may be due. The reply
  * acknowledges the entries and forwards the commands of the follower's clients. With n nodes, an
- * interval therefore costs at most 2(n - 1) messages.
+ * interval therefore costs at most 2(n - 1) messages, unless all of a node's clients are waiting
+ * and the node sends early ({@link Agreement#submitFor}).
  *
  * <p>Apart from heartbeats, a message is sent only if a client is waiting for its effect (see
  * {@link Leader}). With three nodes, even a command that shares no batch costs only two messages:
@@ -69,10 +65,6 @@ import java.util.function.BiFunction;
  * a command at the leader:  leader --- entry ---> one follower --- acknowledgement ---> leader
  * a command at a follower:  follower --- command ---> leader --- entry and commit ---> follower
  * }</pre>
- *
- * <p>Nodes send earlier in two cases. Under load, a node sends as soon as all of its clients are
- * waiting for replies ({@link Agreement#submitFor}), so the interval does not limit the throughput.
- * On a slow network, the interval shrinks if {@link ConsensusConfig#shortInterval} is set.
  *
  * <p>Reads go through the log like any other command, and cost no extra message. A read index
  * (dissertation, 6.4) would be no faster. A lease would require clocks that run at the same rate,
@@ -95,22 +87,16 @@ import java.util.function.BiFunction;
  * proposed a command applies the command itself, and is the only node that knows the client. If
  * that node receives a snapshot instead of the entry, it reports that the result is unknown.
  *
- * <p>A node rejects a command with a definite error only if it has never sent the command to
- * another node or put it in its log. It does so while its disk is full, and within one heartbeat
- * interval once it has started two elections without finding a leader. Any other command gets its
- * reply once it has been applied, or an indefinite error once the node's disk has refused a write
- * and its retry.
- *
  * <h2>Persistence</h2>
  *
  * <p>A node sends a vote or an acknowledgement only after persisting the state that the message
- * depends on. The leader sends entries while it is still writing them, but counts itself toward a
- * quorum only once they are durable (dissertation, 10.2.1). A node takes a snapshot once the
- * commands since its last snapshot are twice as large as that snapshot (§7; dissertation, 5.1.2).
+ * depends on. The leader likewise counts itself toward a quorum only for its durable entries.
  *
  * <p>Raft's proof assumes that a node never forgets what it has persisted. If a node does forget,
  * the leader repairs its log, and {@link VoteTally} guards the elections until then. That guard
- * depends on a timeout. The manual's {@code solutions.md} states what it guarantees.
+ * depends on a timeout, so a leader may still lack committed entries. Even then the replicas
+ * converge: {@link Terms} makes every conflict between logs visible, and a follower rolls back what
+ * its leader contradicts. The manual's {@code solutions.md} lists the guarantees.
  */
 @Singleton
 public final class Consensus {
@@ -165,7 +151,8 @@ public final class Consensus {
     Storage disk = config.durability() == Durability.DISK ? storage.get() : null;
     PersistentState state = new PersistentState(disk, scheduler);
     ActiveClients clients = new ActiveClients(scheduler);
-    String session = cluster.self() + "." + scheduler.random().nextLong(Long.MAX_VALUE);
+    long incarnation = scheduler.random().nextLong(Long.MAX_VALUE);
+    String session = cluster.self() + "." + incarnation;
 
     // Messages and commands wait until the node has recovered its persistent state.
     CompletableFuture<Raft> recovered = new NonBlockingFuture<>();
@@ -180,25 +167,23 @@ public final class Consensus {
     TimingPolicy timing =
         new TimingPolicy(config.interval(), config.shortInterval(), cluster.size());
     timing.timeoutWarning(clientTimeout).ifPresent(ConfigChecks::warn);
-    Raft raft = new Raft(cluster, bus, scheduler, state, agreement, timing);
+    Raft raft = new Raft(cluster, bus, scheduler, state, agreement, timing, new Terms(incarnation));
 
     on.observe(new SafetyInvariants(raft));
     on.message(RequestVote.class, recovered, Raft::onRequestVote);
     on.message(Vote.class, recovered, Raft::onVote);
     on.message(AppendEntries.class, recovered, Raft::onAppendEntries);
     on.message(Appended.class, recovered, Raft::onAppended);
-    state.onRetryFailure(agreement::failPendingCommands);
     CompletionStage<Raft> ready = recovered;
     ready.whenComplete(
         (unused, failure) -> {
           if (failure == null) {
             Deferred.runReportingExceptions(scheduler, raft::start);
           } else {
-            Runnable reject =
-                () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage());
-            reject.run();
-            // A timer rejects later commands, so a callback that retries cannot loop forever.
-            scheduler.every(timing.maxHeartbeatInterval(), reject);
+            // A timer rejects the commands, so a callback that retries cannot loop forever.
+            scheduler.every(
+                timing.maxHeartbeatInterval(),
+                () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage()));
           }
         });
     // The start is deferred, because a node must reply to init before it sends anything.

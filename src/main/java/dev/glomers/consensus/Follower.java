@@ -23,7 +23,7 @@ final class Follower {
   private final Agreement<?> agreement;
   private final TimingPolicy timing;
   private final Scheduler scheduler;
-  private final String leaderId;
+  final String leaderId;
 
   /** The leader's clock when it sent its latest message. Replies echo this value. */
   private long lastMessageSentAtNanos;
@@ -56,10 +56,6 @@ final class Follower {
     agreement = raft.agreement;
     timing = raft.timing;
     scheduler = raft.scheduler;
-  }
-
-  String leaderId() {
-    return leaderId;
   }
 
   /** Returns whether a message from the leader has arrived within the last election timeout. */
@@ -109,7 +105,7 @@ final class Follower {
       replyWithin(isCaughtUp ? timing.replyDelay() : Duration.ZERO);
     }
     // This check runs after the entries are committed, because a commit may free a waiting client.
-    raft.whenDurableInSameRole(this::replyEarlyIfAllClientsWait);
+    raft.whenDurableInRole(this, this::replyEarlyIfAllClientsWait);
   }
 
   /**
@@ -138,7 +134,7 @@ final class Follower {
     }
     matchIndex = Math.max(matchIndex, index);
     long commitIndex = Math.min(message.leaderCommit(), index);
-    raft.whenDurableInSameRole(() -> agreement.commitUpTo(commitIndex, commitIndex));
+    raft.whenDurableInRole(this, () -> agreement.commitUpTo(commitIndex, commitIndex));
     if (!message.hasMore()) {
       raft.finishRecovery();
     }
@@ -168,7 +164,8 @@ final class Follower {
     // These values are read before the write, because later entries may not be durable after it.
     boolean success = lastMessageMatched;
     long index = success ? matchIndex : agreement.commitIndex();
-    raft.whenDurableInSameRole(
+    raft.whenDurableInRole(
+        this,
         () -> {
           Appended reply =
               new Appended(

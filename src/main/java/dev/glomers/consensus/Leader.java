@@ -77,11 +77,8 @@ final class Leader {
      */
     long matchIndex;
 
-    /** Whether the last message ended before the leader's log did, and is still unacknowledged. */
-    boolean hasBacklog;
-
-    /** Whether the leader has logged that it cannot send its snapshot to the follower. */
-    boolean hasLoggedOversizedSnapshot;
+    /** Whether the last message ended before the leader's log did, and is still unanswered. */
+    boolean hasPartInFlight;
 
     /**
      * The log indices for whose commit the follower's clients are waiting, in ascending order. An
@@ -185,7 +182,8 @@ final class Leader {
     // The leader replicates entries while it is still writing them, but counts itself toward a
     // quorum only once they are durable (dissertation, 10.2.1).
     long lastLogIndex = state.lastLogIndex();
-    raft.whenDurableInSameRole(
+    raft.whenDurableInRole(
+        this,
         () -> {
           durableIndex = lastLogIndex;
           commitAndScheduleSend();
@@ -204,7 +202,7 @@ final class Leader {
     if (reply.success()) {
       follower.matchIndex = Math.max(follower.matchIndex, reply.matchIndex());
       follower.nextIndex = Math.max(follower.nextIndex, follower.matchIndex + 1);
-      if (follower.hasBacklog && follower.nextIndex == follower.matchIndex + 1) {
+      if (follower.hasPartInFlight && follower.nextIndex == follower.matchIndex + 1) {
         continueRepair(follower, "the follower is ready for more of its backlog");
       }
     } else if (reply.requestSentAtNanos() >= follower.lastRepairAt.toNanos()) {
@@ -221,18 +219,15 @@ final class Leader {
 
   /** Sends a follower the next part of the log at once, unless that part is too large to send. */
   private void continueRepair(Progress follower, String reason) {
-    follower.hasBacklog = needsSnapshot(follower) && isSnapshotOversized();
-    if (!follower.hasBacklog) {
+    follower.hasPartInFlight = false;
+    if (!needsOversizedSnapshot(follower)) {
       sendAppendEntries(follower, reason);
-    } else if (!follower.hasLoggedOversizedSnapshot) {
-      follower.hasLoggedOversizedSnapshot = true;
-      Notice.print(
+    } else {
+      Notice.printOnce(
           follower.followerId
-              + " cannot catch up, because the Raft snapshot has "
-              + state.snapshot().data().length()
-              + " bytes and a message can carry only "
+              + " cannot catch up, because the Raft snapshot exceeds the "
               + MessageLimits.MAX_SNAPSHOT_BYTES
-              + "; store less data");
+              + " bytes that a message can carry; store less data");
     }
   }
 
@@ -241,8 +236,13 @@ final class Leader {
     return follower.nextIndex <= state.snapshot().lastIncludedIndex();
   }
 
-  private boolean isSnapshotOversized() {
-    return state.snapshot().data().length() > MessageLimits.MAX_SNAPSHOT_BYTES;
+  private boolean needsOversizedSnapshot(Progress follower) {
+    return needsSnapshot(follower)
+        && state.snapshot().data().length() > MessageLimits.MAX_SNAPSHOT_BYTES;
+  }
+
+  private boolean canSendEntriesTo(Progress follower) {
+    return !follower.hasPartInFlight && !needsOversizedSnapshot(follower);
   }
 
   private void commitAndScheduleSend() {
@@ -313,7 +313,7 @@ final class Leader {
 
   /** Returns whether a client is waiting for the effect of the next message to a follower. */
   private boolean needsBatch(Progress follower) {
-    return !follower.hasBacklog
+    return canSendEntriesTo(follower)
         && (canCommitForwardedCommands(follower) || isAcknowledgementNeededFrom(follower));
   }
 
@@ -343,7 +343,7 @@ final class Leader {
   }
 
   private void sendDueMessages() {
-    if (!isInContactWithQuorum()) {
+    if (state.isDiskFull() || !isInContactWithQuorum()) {
       // A leader that cannot commit steps down, so that clients stop waiting (dissertation, 6.2).
       raft.becomeLeaderless();
       return;
@@ -386,7 +386,7 @@ final class Leader {
     long lastOmitted =
         Math.max(Math.max(follower.matchIndex, snapshotIndex), lastSent - MAX_REPEATED_ENTRIES);
     boolean hasRoom =
-        !follower.hasBacklog
+        canSendEntriesTo(follower)
             && lastOmitted + state.batchFrom(lastOmitted + 1).size() == state.lastLogIndex();
     return hasRoom ? lastOmitted : lastSent;
   }
@@ -398,7 +398,7 @@ final class Leader {
    */
   private void sendAppendEntries(Progress follower, String reason) {
     Duration now = scheduler.now();
-    boolean isProbe = follower.hasBacklog || (needsSnapshot(follower) && isSnapshotOversized());
+    boolean isProbe = !canSendEntriesTo(follower);
     boolean sendsSnapshot = !isProbe && needsSnapshot(follower);
     if (sendsSnapshot) {
       follower.lastRepairAt = now;
@@ -408,7 +408,7 @@ final class Leader {
         sendsSnapshot && state.snapshot().data().length() > MessageLimits.MAX_BATCH_BYTES;
     List<LogEntry> entries = isProbe || isFull ? List.of() : state.batchFrom(prevLogIndex + 1);
     long lastIndex = prevLogIndex + entries.size();
-    follower.hasBacklog = lastIndex < state.lastLogIndex();
+    follower.hasPartInFlight = lastIndex < state.lastLogIndex();
     AppendEntries message =
         new AppendEntries(
             state.currentTerm(),
@@ -420,7 +420,7 @@ final class Leader {
             Math.min(lastIndex, commitIndexOnceReplicatedTo(follower, lastIndex)),
             timing.roundTripEstimate().toNanos(),
             expectsReplyFrom(follower),
-            follower.hasBacklog);
+            /* hasMore= */ follower.hasPartInFlight);
     // Pipelining: the leader assumes that the message will arrive (dissertation, 10.2.2).
     follower.nextIndex = lastIndex + 1;
     follower.awaitedCommits.removeIf(index -> index <= message.leaderCommit());

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,7 @@ final class PersistentState {
   private String votedFor = NO_VOTE;
 
   /** The snapshot that precedes the log. A new server has an empty snapshot at index 0. */
-  private Snapshot snapshot = new Snapshot(0, 0, Map.of(), Snapshot.encode(Map.of()));
+  private Snapshot snapshot = Snapshot.EMPTY;
 
   /** The log entries that follow the snapshot, in the order of their indices. */
   private final List<LogEntry> log = new ArrayList<>();
@@ -77,6 +76,8 @@ final class PersistentState {
   record Snapshot(
       long lastIncludedIndex, long lastIncludedTerm, Map<String, Long> lastSerialNumbers, Json data)
       implements Tuple {
+    static final Snapshot EMPTY = new Snapshot(0, 0, Map.of(), encode(Map.of()));
+
     static Json encode(Map<Json, Json> machineState) {
       List<KeyValue> pairs = new ArrayList<>();
       machineState.forEach((key, value) -> pairs.add(new KeyValue(key, value)));
@@ -146,11 +147,6 @@ final class PersistentState {
   /** Returns why the disk refused the last write. Requires {@link #isDiskFull}. */
   String writeFailure() {
     return journal.writeFailure().orElseThrow();
-  }
-
-  /** Sets the listener that receives the reason whenever the retry of a write fails too. */
-  void onRetryFailure(Consumer<String> listener) {
-    journal.onRetryFailure(() -> listener.accept(writeFailure()));
   }
 
   /** Returns the journal's next write, and from then on regards all current changes as written. */

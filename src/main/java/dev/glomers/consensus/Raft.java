@@ -8,11 +8,13 @@ import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.Messages.RequestVote;
 import dev.glomers.consensus.Messages.Vote;
 import dev.glomers.consensus.PersistentState.LogEntry;
+import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.support.text.Notice;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A server in any role becomes leaderless when it sees a higher term, and a leader also does so
  * when it loses contact with a quorum. A server that is collecting votes becomes a follower when it
  * receives AppendEntries from a current leader, and starts over when its election times out.
+ *
+ * <p>A server whose disk is full behaves as if it had crashed, until a write succeeds: it does not
+ * lead, stand for election or answer requests. The other servers then carry on without it.
  */
 final class Raft {
   /**
@@ -43,22 +48,14 @@ final class Raft {
    */
   private static final int ELECTIONS_UNTIL_ISOLATED = 2;
 
-  /**
-   * A candidate yields to this many vetoes without finding a leader, and ignores further ones. The
-   * refusing server has then had ample time to win an election, and evidently reaches no quorum.
-   */
-  private static final int MAX_VETOES = 8;
-
-  private static final String STOP_REASON =
-      "this node has stopped serving, because the leader contradicts its log;"
-          + " some node has forgotten its Raft state, and acknowledged writes may be lost";
-
   final Cluster cluster;
   final Scheduler scheduler;
   final PersistentState state;
   final Agreement<?> agreement;
   final TimingPolicy timing;
   private final MessageBus bus;
+  private final Terms terms;
+  private final VoteTally tally;
 
   /** This server's state as the leader of the current term, or null if it is not the leader. */
   private @Nullable Leader leader;
@@ -69,32 +66,17 @@ final class Raft {
   /** The latest request for votes or pre-votes, or null if this server is not collecting any. */
   private @Nullable RequestVote voteRequest;
 
-  /** The replies to the current request for (pre-)votes, including this server's own vote. */
-  private VoteTally tally;
-
-  /** The number of elections that this server has lost to a veto since it last knew of a leader. */
-  private int vetoesWithoutLeader;
-
   /**
    * Whether this server has yet to catch up with a leader since it started. No server can tell that
    * its journal is complete, so every server starts as recovering.
    */
   private boolean isRecovering = true;
 
-  /** Whether this server has seen a violation of Raft's safety, and so ignores all messages. */
-  private boolean isStopped;
-
   /** The number of elections that this server has started since it last knew of a leader. */
   private int electionsWithoutLeader;
 
-  /** Whether a timer is already set that will reject the commands waiting for a leader. */
-  private boolean isRejectionScheduled;
-
-  /** On the leader, the timer for the next AppendEntries. On other servers, the election timer. */
+  /** The timer for the next AppendEntries, the next election, or the end of a wait for a veto. */
   private Scheduler.Timer timer = () -> {};
-
-  /** Increases whenever this server gives up its role, which invalidates that role's callbacks. */
-  private long roleEpoch;
 
   Raft(
       Cluster cluster,
@@ -102,13 +84,15 @@ final class Raft {
       Scheduler scheduler,
       PersistentState state,
       Agreement<?> agreement,
-      TimingPolicy timing) {
+      TimingPolicy timing,
+      Terms terms) {
     this.cluster = cluster;
     this.bus = bus;
     this.scheduler = scheduler;
     this.state = state;
     this.agreement = agreement;
     this.timing = timing;
+    this.terms = terms;
     tally = new VoteTally(cluster.size(), quorumSize());
   }
 
@@ -119,6 +103,7 @@ final class Raft {
   void start() {
     agreement.restoreFromSnapshot();
     resetElectionTimer();
+    scheduler.every(timing.maxHeartbeatInterval(), this::tick);
     if (cluster.index() == 0) {
       startPreVote();
     }
@@ -126,12 +111,8 @@ final class Raft {
 
   /** Passes a newly submitted command toward the leader, or rejects it if that is hopeless. */
   void onCommandSubmitted() {
-    if (isStopped) {
-      agreement.rejectQueuedCommands(STOP_REASON);
-    } else if (state.isDiskFull()) {
+    if (state.isDiskFull()) {
       agreement.rejectQueuedCommands(state.writeFailure());
-    } else if (seemsIsolated()) {
-      scheduleRejection();
     } else if (leader != null) {
       leader.appendOwnCommands();
     } else if (follower != null) {
@@ -139,36 +120,25 @@ final class Raft {
     }
   }
 
-  private boolean seemsIsolated() {
-    return electionsWithoutLeader >= ELECTIONS_UNTIL_ISOLATED;
-  }
-
   /**
-   * Rejects the queued commands after one heartbeat interval, unless a leader appears by then. The
-   * delay is backpressure. If this server rejected commands at once, its clients would use up the
-   * test's request rate, and little load would reach the servers that have a quorum.
+   * Periodically fails the commands that cannot succeed, or resends a RequestVote that may have
+   * been lost (§5.1). The delay until a rejection is backpressure: without it, the clients of an
+   * isolated server would use up the test's request rate, and little load would reach the majority.
    */
-  private void scheduleRejection() {
-    if (!isRejectionScheduled) {
-      isRejectionScheduled = true;
-      scheduler.after(
-          timing.maxHeartbeatInterval(),
-          () -> {
-            isRejectionScheduled = false;
-            rejectCommandsIfIsolated();
-          });
-    }
-  }
-
-  private void rejectCommandsIfIsolated() {
-    if (seemsIsolated()) {
+  private void tick() {
+    if (state.isDiskFull()) {
+      agreement.failPendingCommands(state.writeFailure());
+    } else if (electionsWithoutLeader >= ELECTIONS_UNTIL_ISOLATED) {
       agreement.rejectQueuedCommands("this node cannot reach a leader");
+    } else if (voteRequest != null) {
+      bus.because("votes are still missing");
+      requestMissingVotes(voteRequest.term(), voteRequest.preVote());
     }
   }
 
   /** Adopts a term that is higher than this server's, and gives up the current role (§5.1). */
   private void adoptTermIfHigher(long term) {
-    if (term > state.currentTerm() && !isStopped) {
+    if (term > state.currentTerm()) {
       state.setTermAndVote(term, NO_VOTE);
       becomeLeaderless();
     }
@@ -176,7 +146,6 @@ final class Raft {
 
   /** Gives up the current role, and waits for a leader's message or the next election timeout. */
   void becomeLeaderless() {
-    roleEpoch++;
     leader = null;
     follower = null;
     resetElectionTimer();
@@ -195,11 +164,14 @@ final class Raft {
 
   /** Asks the peers whether they would elect this server in the next term (dissertation, 9.6). */
   private void startPreVote() {
-    electionsWithoutLeader++;
-    rejectCommandsIfIsolated();
     becomeLeaderless();
+    if (state.isDiskFull()) {
+      return;
+    }
+    electionsWithoutLeader++;
+    tally.beginElection(state.currentTerm());
     bus.because("it has no leader and requests pre-votes");
-    collectVotes(state.currentTerm() + 1, /* preVote= */ true);
+    collectVotes(terms.after(state.currentTerm()), /* preVote= */ true);
   }
 
   /** Enters a new term, votes for this server, and requests the peers' votes (§5.2). */
@@ -209,7 +181,7 @@ final class Raft {
     state.whenDurable(
         () -> {
           // A message with a higher term may have arrived during the write.
-          if (term == state.currentTerm() && !isStopped) {
+          if (term == state.currentTerm()) {
             bus.because("an election began");
             collectVotes(term, /* preVote= */ false);
           }
@@ -217,7 +189,7 @@ final class Raft {
   }
 
   private void collectVotes(long term, boolean preVote) {
-    tally = new VoteTally(cluster.size(), quorumSize());
+    tally.clearReplies();
     RequestVote request = requestMissingVotes(term, preVote);
     countVote(request, cluster.self(), isRecovering);
   }
@@ -233,27 +205,13 @@ final class Raft {
         bus.send(peer, request);
       }
     }
-    scheduler.after(timing.maxHeartbeatInterval(), () -> retryVoteRequest(request));
     return request;
-  }
-
-  /**
-   * Resends a RequestVote whose election is still undecided, because the request may have been lost
-   * or its receiver may not have started yet (§5.1). A server that seems to be partitioned saves
-   * these messages.
-   */
-  private void retryVoteRequest(RequestVote request) {
-    if (request.equals(voteRequest) && !seemsIsolated()) {
-      bus.because("votes are still missing");
-      requestMissingVotes(request.term(), request.preVote());
-    }
   }
 
   /** Counts a granted vote or pre-vote, and moves on to the next role if that decides the vote. */
   private void countVote(RequestVote request, String voter, boolean isVoterRecovering) {
     boolean hadQuorum = tally.hasQuorum();
-    // A new cluster has nothing to forget, so its first election does not wait for slow starters.
-    tally.recordGrant(voter, isVoterRecovering && request.term() > 1);
+    tally.recordGrant(voter, isVoterRecovering);
     if (tally.isConclusive()) {
       winVote(request);
     } else if (tally.hasQuorum() && !hadQuorum) {
@@ -261,20 +219,16 @@ final class Raft {
     }
   }
 
-  /** Lets an inconclusive quorum win after a timeout, so that a majority still makes progress. */
+  /** Waits for the remaining replies. A vetoed candidate gives way for an election timeout. */
   private void awaitVeto(RequestVote request) {
-    VoteTally awaited = tally;
     Duration deadline = timing.vetoTimeout().plusNanos(request.sentAtNanos());
-    scheduler.after(
+    resetTimer(
         deadline.minus(scheduler.now()),
         () -> {
-          if (voteRequest == null || tally != awaited) {
-            return;
-          }
-          if (tally.hasVeto() && vetoesWithoutLeader < MAX_VETOES) {
-            vetoesWithoutLeader++;
-          } else {
+          if (tally.decideAfterVetoTimeout()) {
             winVote(request);
+          } else {
+            resetElectionTimer();
           }
         });
   }
@@ -290,7 +244,7 @@ final class Raft {
   private void becomeLeader() {
     voteRequest = null;
     electionsWithoutLeader = 0;
-    vetoesWithoutLeader = 0;
+    tally.recordLeaderFound();
     timer.cancel();
     finishRecovery();
     leader = new Leader(this);
@@ -303,7 +257,7 @@ final class Raft {
   }
 
   void onRequestVote(String candidate, RequestVote request) {
-    if (isStopped) {
+    if (state.isDiskFull()) {
       return;
     }
     boolean voteGranted = request.preVote() ? wouldVoteFor(request) : tryVote(candidate, request);
@@ -357,7 +311,7 @@ final class Raft {
   }
 
   void onAppendEntries(String sender, AppendEntries message) {
-    if (isStopped) {
+    if (state.isDiskFull()) {
       return;
     }
     adoptTermIfHigher(message.term());
@@ -365,12 +319,12 @@ final class Raft {
       rejectStaleLeader(sender, message);
       return;
     }
-    if (leader != null || contradictsCommittedLog(message)) {
-      stop();
-      return;
+    // Each rollback lowers the commit index, first to this server's snapshot and then to zero.
+    while (agreement.commitIndex() > 0 && contradictsCommittedLog(message)) {
+      rollBack();
     }
     electionsWithoutLeader = 0;
-    vetoesWithoutLeader = 0;
+    tally.recordLeaderFound();
     resetElectionTimer();
     if (follower == null) {
       follower = new Follower(this, sender);
@@ -396,17 +350,20 @@ final class Raft {
         && (!state.containsEntry(index, term) || term > state.termAt(commitIndex));
   }
 
-  /** Leaves the cluster, because this server's state machine would diverge from the leader's. */
-  private void stop() {
-    isStopped = true;
+  /**
+   * Takes back the entries that this server has applied since its snapshot, or the snapshot itself
+   * if there are none. The leader then repairs the log like any other log that conflicts with it.
+   */
+  private void rollBack() {
+    Notice.printOnce(
+        "the leader contradicts writes that this node has applied, so some node has forgotten its"
+            + " Raft state; this node adopts the leader's log, and acknowledged writes may be lost");
+    isRecovering = true;
     becomeLeaderless();
-    timer.cancel();
-    Notice.printOnce(STOP_REASON + ". To rejoin, restart this node without its journal.");
-    agreement.failPendingCommands(STOP_REASON);
-  }
-
-  boolean isStopped() {
-    return isStopped;
+    if (agreement.commitIndex() == state.snapshot().lastIncludedIndex()) {
+      state.replaceLog(Snapshot.EMPTY, List.of());
+    }
+    agreement.restoreFromSnapshot();
   }
 
   /** Sends the current term to the leader of an earlier term, which makes it step down (§5.1). */
@@ -435,7 +392,7 @@ final class Raft {
     return cluster.size() / 2 + 1;
   }
 
-  /** Replaces the pending election timer or send timer with a new timer. */
+  /** Replaces the pending {@link #timer} with a new timer. */
   void resetTimer(Duration delay, Runnable task) {
     timer.cancel();
     timer = scheduler.after(delay, task);
@@ -447,15 +404,11 @@ final class Raft {
     bus.send(peer, message);
   }
 
-  /**
-   * Runs an action once all changes to the persistent state are durable, unless this server has
-   * given up its current role by then.
-   */
-  void whenDurableInSameRole(Runnable action) {
-    long epoch = roleEpoch;
+  /** Runs an action once all changes are durable, if the server is still in the given role. */
+  void whenDurableInRole(Object role, Runnable action) {
     state.whenDurable(
         () -> {
-          if (roleEpoch == epoch) {
+          if (role.equals(leader) || role.equals(follower)) {
             action.run();
           }
         });
@@ -472,6 +425,6 @@ final class Raft {
 
   /** Returns the ID of the leader that this server follows, or null if it is not a follower. */
   @Nullable String followedLeaderId() {
-    return follower == null ? null : follower.leaderId();
+    return follower == null ? null : follower.leaderId;
   }
 }

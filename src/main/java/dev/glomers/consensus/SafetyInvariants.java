@@ -38,7 +38,7 @@ final class SafetyInvariants implements Observed {
     always.grows("the current term", state.currentTerm());
     always.grows("the commit index", commitIndex);
     always.holds("the log contains all committed entries", commitIndex <= state.lastLogIndex());
-    always.holds("no leader contradicts a committed entry or another leader", !raft.isStopped());
+    always.holds("no entry is from a future term", state.lastLogTerm() <= state.currentTerm());
     if (raft.isLeader()) {
       hasBeenLeader = true;
       checkLeader(always);
@@ -93,7 +93,7 @@ final class SafetyInvariants implements Observed {
     summary.put("committed", agreement.commitIndex());
     summary.put("log", state.lastLogIndex());
     summary.put("keys", agreement.keyCount());
-    summary.put("term", state.currentTerm());
+    summary.put("term", Terms.roundOf(state.currentTerm()));
     summary.put("role", describeRole());
     // The visualizer uses "has" and "added" to trace a client's command from node to node.
     Map<String, Long> loggedSerialNumbers = state.lastSerialNumbersAt(state.lastLogIndex());
@@ -103,21 +103,19 @@ final class SafetyInvariants implements Observed {
     // The visualizer draws the log from the remaining entries. Only a leader creates log entries,
     // so only a leader has to show their commands.
     summary.put("snapshot", state.snapshot().lastIncludedIndex());
-    summary.put("termStarts", firstIndexByTerm());
+    summary.put("termStarts", firstIndexByRound());
     if (raft.isLeader()) {
       summary.put("commands", latestCommandsByIndex());
     }
     return summary;
   }
 
-  /** Returns the index of the first entry of each term in the log that follows the snapshot. */
-  private Map<String, Long> firstIndexByTerm() {
+  /** Returns the index of the first entry of each round in the log that follows the snapshot. */
+  private Map<String, Long> firstIndexByRound() {
     Map<String, Long> firstIndices = new LinkedHashMap<>();
     long first = state.snapshot().lastIncludedIndex() + 1;
     for (long index = first; index <= state.lastLogIndex(); index++) {
-      if (index == first || state.termAt(index) != state.termAt(index - 1)) {
-        firstIndices.put(Long.toString(state.termAt(index)), index);
-      }
+      firstIndices.putIfAbsent(Long.toString(Terms.roundOf(state.termAt(index))), index);
     }
     return firstIndices;
   }

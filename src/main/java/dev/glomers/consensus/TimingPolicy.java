@@ -157,7 +157,7 @@ final class TimingPolicy {
     return electionTimeout().plus(roundTripEstimate);
   }
 
-  /** Returns how long a candidate waits for a veto. The wait ends before the election times out. */
+  /** Returns how long a candidate waits for a veto. */
   Duration vetoTimeout() {
     return maxHeartbeatInterval.plus(roundTripEstimate);
   }

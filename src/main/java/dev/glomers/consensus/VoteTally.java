@@ -4,39 +4,69 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Counts the replies to one request for votes or pre-votes.
+ * Counts the replies to a server's requests for votes or pre-votes, and decides whether it has won.
  *
- * <p>A quorum of votes normally proves that the candidate holds every committed entry and has no
- * rival in its term (§5.2, §5.4.1). The vote of a <i>recovering</i> server, which has not caught up
- * with a leader since it started, proves neither: the server may have forgotten entries or a vote.
- * But another server then still holds those entries or has received that vote, and refuses the
- * candidate. A candidate that depends on a recovering voter therefore waits for all servers, and
- * treats any refusal as a veto.
+ * <p>A quorum of votes normally proves that the candidate holds every committed entry (§5.4.1). The
+ * vote of a <i>recovering</i> server, which has not caught up with a leader since it started, does
+ * not: the server may have forgotten entries. But another server then still holds those entries,
+ * and refuses the candidate.
  *
- * <p>The wait is bounded, so writes may be lost if that other server is unreachable. Closing this
- * gap needs an operator, because a server with an empty disk looks like one that starts late. For
- * that reason, TigerBeetle has a separate {@code recover} command, and an etcd follower exits when
- * it finds that it has lost entries.
+ * <p>Invariant: a candidate that depends on a recovering voter wins only if no server has refused
+ * it within the veto timeout. {@link #isNewCluster} and {@link #MAX_VETOES} are the only
+ * exceptions.
+ *
+ * <p>Writes may thus be lost if that other server is unreachable. Closing this gap needs an
+ * operator, because a server with an empty disk looks like one that starts late. For that reason,
+ * TigerBeetle has a separate {@code recover} command, and an etcd follower exits when it finds that
+ * it has lost entries.
  */
 final class VoteTally {
+  /**
+   * A candidate yields to this many vetoes without finding a leader, and ignores further ones. The
+   * refusing server has then had ample time to win an election, and evidently reaches no quorum.
+   */
+  private static final int MAX_VETOES = 8;
+
   private final int clusterSize;
   private final int quorumSize;
   private final Set<String> granted = new HashSet<>();
 
-  /** The servers that have granted the request while they were not recovering. */
+  /** The servers that have granted the request and are assumed to have forgotten nothing. */
   private final Set<String> trusted = new HashSet<>();
 
   /** The servers that have refused the request. Some of them may have granted a retry. */
   private final Set<String> refused = new HashSet<>();
+
+  /**
+   * Whether the candidate knows of no earlier election. Its voters know of none either, or it would
+   * adopt their term. Such a quorum looks like a new cluster, and does not wait for slow starters.
+   */
+  private boolean isNewCluster;
+
+  private int vetoesWithoutLeader;
 
   VoteTally(int clusterSize, int quorumSize) {
     this.clusterSize = clusterSize;
     this.quorumSize = quorumSize;
   }
 
+  void beginElection(long currentTerm) {
+    isNewCluster = currentTerm == 0;
+  }
+
+  void clearReplies() {
+    granted.clear();
+    trusted.clear();
+    refused.clear();
+  }
+
+  void recordLeaderFound() {
+    vetoesWithoutLeader = 0;
+  }
+
   void recordGrant(String voter, boolean isRecovering) {
     granted.add(voter);
-    if (!isRecovering) {
+    if (!isRecovering || isNewCluster) {
       trusted.add(voter);
     }
   }
@@ -58,7 +88,12 @@ final class VoteTally {
     return trusted.size() >= quorumSize || granted.size() == clusterSize;
   }
 
-  boolean hasVeto() {
-    return !granted.containsAll(refused);
+  /** Returns whether a candidate with an inconclusive quorum has won, and counts a veto if not. */
+  boolean decideAfterVetoTimeout() {
+    boolean isVetoed = !granted.containsAll(refused) && vetoesWithoutLeader < MAX_VETOES;
+    if (isVetoed) {
+      vetoesWithoutLeader++;
+    }
+    return !isVetoed;
   }
 }

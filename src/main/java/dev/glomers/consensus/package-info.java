@@ -5,8 +5,8 @@
  * to the other classes. A challenge submits commands through {@link
  * dev.glomers.consensus.Agreement}.
  *
- * <p>The code uses the names of the Raft paper, and cites two sources. A section sign (§5.2) or a
- * figure number refers to the paper: Ongaro and Ousterhout, <i>In Search of an Understandable
+ * <p>The code is meant to be read beside the Raft paper, and uses its names. A section sign (§5.2)
+ * or a figure number refers to the paper: Ongaro and Ousterhout, <i>In Search of an Understandable
  * Consensus Algorithm</i>, extended version, 2014. "Dissertation" refers to Ongaro, <i>Consensus:
  * Bridging Theory and Practice</i>, 2014.
  */

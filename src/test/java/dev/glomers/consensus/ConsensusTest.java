@@ -348,6 +348,42 @@ class ConsensusTest {
     assertThat(maxRecords).isLessThan(100);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void healthyMajorityServesRequestsWhileOneDiskIsFull(int offsetFromLeader) {
+    TestCluster<RaftCounter> cluster = startCluster(3, 1);
+    int full = (findLeader(cluster) + offsetFromLeader) % 3;
+    int healthy = (full + 1) % 3;
+    disks.fill("n" + full);
+    add(cluster, full, 0);
+    cluster.run(RECOVERY_TIME);
+    // A leader that kept its role could now commit nothing, but would keep one follower loyal.
+    cluster.cut(full, (full + 2) % 3);
+    TestReply served = add(cluster, healthy, 1);
+    TestReply refused = add(cluster, full, 10);
+    cluster.run(INTERVAL.multipliedBy(2));
+    assertThat(served.isOk()).isTrue();
+    assertThat(refused.error()).isEqualTo(UNAVAILABLE);
+    disks.free("n" + full);
+    cluster.heal();
+    cluster.run(RECOVERY_TIME);
+    assertAllRead(cluster, 3, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void nodeWithAFullDiskAccumulatesNoReplies(int offsetFromLeader) {
+    TestCluster<RaftCounter> cluster = startCluster(3, 1);
+    int full = (findLeader(cluster) + offsetFromLeader) % 3;
+    disks.fill("n" + full);
+    add(cluster, (full + 1) % 3, 1);
+    cluster.run(Duration.ofMinutes(1));
+    disks.free("n" + full);
+    cluster.sent().clear();
+    cluster.run(Duration.ofSeconds(2));
+    assertThat(cluster.sent().size()).isLessThan(50);
+  }
+
   @Test
   void nodeThatCannotRecoverRejectsLaterCommandsToo() {
     TestCluster<RaftCounter> cluster = startCluster(3, 1);
