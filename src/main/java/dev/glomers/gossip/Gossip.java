@@ -117,8 +117,7 @@ public final class Gossip {
 
   /**
    * Starts replication on this node, after recovering the items that earlier incarnations (runs of
-   * this node's process) persisted. A key-value store also supplies the number of the new
-   * incarnation. Otherwise the number comes from the wall clock.
+   * this node's process) persisted. The number of the new incarnation comes from the wall clock.
    *
    * @param items creates the application's state, which receives the replicated items
    * @return the application's state, once it has received all recovered items

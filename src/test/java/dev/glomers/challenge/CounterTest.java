@@ -37,7 +37,7 @@ class CounterTest {
   /** Matches totals in a gossip message: {@code [incarnation, preceding log length, [totals]]}. */
   private static final Pattern TOTAL = Pattern.compile("\\['n\\d\\.\\w+',\\d+,\\[[^]]*]]");
 
-  private final TestScheduler scheduler = new TestScheduler();
+  private final TestScheduler scheduler = TestScheduler.atEpoch();
   private final SequentialKv store = new SequentialKv(new SplittableRandom(1), true);
   private TestNode node = new TestNode(scheduler);
   private Acknowledge acknowledge = Acknowledge.RECEIVED;
@@ -193,7 +193,7 @@ class CounterTest {
     add("4");
     assertThat(sentToStore).isEmpty();
     advanceTime(INTERVAL);
-    assertThat(sentToStore).containsExactly(cas("", "['n1.1',1,[7]]"));
+    assertThat(sentToStore).containsExactly(cas("", "['n1.0',1,[7]]"));
   }
 
   @Test
@@ -202,7 +202,7 @@ class CounterTest {
     add("3");
     add("4");
     advanceTime(INTERVAL.multipliedBy(2));
-    assertThat(gossipedTotals()).containsExactly("n2 ['n1.1',1,[7]]", "n3 ['n1.1',1,[7]]");
+    assertThat(gossipedTotals()).containsExactly("n2 ['n1.0',1,[7]]", "n3 ['n1.0',1,[7]]");
   }
 
   @Test
@@ -215,7 +215,7 @@ class CounterTest {
     assertThat(gossipedTotals()).isEmpty();
     reachesStore = request -> true;
     advanceTime(INTERVAL.multipliedBy(3));
-    assertThat(gossipedTotals()).contains("n2 ['n1.1',0,[3]]", "n3 ['n1.1',0,[3]]");
+    assertThat(gossipedTotals()).contains("n2 ['n1.0',0,[3]]", "n3 ['n1.0',0,[3]]");
   }
 
   @Test
@@ -238,11 +238,11 @@ class CounterTest {
     advanceTime(INTERVAL);
     add("4");
     advanceTime(INTERVAL.multipliedBy(3));
-    assertThat(sentToStore).hasSizeGreaterThan(1).containsOnly(cas("", "['n1.1',0,[3]]"));
+    assertThat(sentToStore).hasSizeGreaterThan(1).containsOnly(cas("", "['n1.0',0,[3]]"));
     replyReachesNode = request -> true;
     sentToStore.clear();
     advanceTime(INTERVAL.multipliedBy(5));
-    assertThat(sentToStore).last().isEqualTo(cas("['n1.1',0,[3]]", "['n1.1',1,[7]]"));
+    assertThat(sentToStore).last().isEqualTo(cas("['n1.0',0,[3]]", "['n1.0',1,[7]]"));
     assertThat(read()).isEqualTo("7");
   }
 
@@ -263,7 +263,7 @@ class CounterTest {
     assertThat(sentToOthers.stream().filter(line -> line.contains("add_ok"))).hasSize(3);
     assertThat(read()).isEqualTo("7");
     assertThat(sentToStore)
-        .contains(cas("", "['n1.1',0,[1]]"), cas("['n1.1',0,[1]]", "['n1.1',0,[1,3,7]]"));
+        .contains(cas("", "['n1.0',0,[1]]"), cas("['n1.0',0,[1]]", "['n1.0',0,[1,3,7]]"));
   }
 
   @Test
@@ -287,7 +287,7 @@ class CounterTest {
         'end':0,'at':1,'echo':0,'waited':0,'within':0,'next':0,'log':[]}\
         """);
     assertThat(gossipedTotals())
-        .contains("n2 ['n2.0',4,[50]]", "n2 ['n3.2',5,[600]]", "n2 ['n1.1',0,[3]]");
+        .contains("n2 ['n2.0',4,[50]]", "n2 ['n3.2',5,[600]]", "n2 ['n1.0',0,[3]]");
   }
 
   @Test
@@ -302,7 +302,7 @@ class CounterTest {
     add("4");
     advanceTime(INTERVAL);
 
-    assertThat(delayed).first().asString().contains("['n1.1',0,[3]]");
+    assertThat(delayed).first().asString().contains("['n1.0',0,[3]]");
     replyReachesNode = request -> false;
     delayed.forEach(this::deliverToStore);
     replyReachesNode = request -> true;
@@ -326,7 +326,7 @@ class CounterTest {
     add("9223372036854775807");
     assertThat(read()).isEqualTo("18446744073709551614");
     advanceTime(INTERVAL);
-    assertThat(sentToStore).containsExactly(cas("", "['n1.1',1,[18446744073709551614]]"));
+    assertThat(sentToStore).containsExactly(cas("", "['n1.0',1,[18446744073709551614]]"));
   }
 
   @Test

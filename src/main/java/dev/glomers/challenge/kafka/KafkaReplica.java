@@ -188,11 +188,12 @@ final class KafkaReplica implements Items {
   }
 
   private CompletionStage<Void> addToGossipLog(Item item) {
-    // A full disk must reject the item before the merged logs receive it.
-    replication.requireRoom();
+    // The engine must refuse the item before the merged logs receive it.
+    Json json = Json.of(item);
+    replication.requireRoom(json);
     String incarnation = replication.incarnation();
     logs.add(incarnation, replication.length(incarnation) + 1, item);
-    return replication.add(Json.of(item));
+    return replication.add(json);
   }
 
   /** Receives a message or a commit that another incarnation has appended to its log. */

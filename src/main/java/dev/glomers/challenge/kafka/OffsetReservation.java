@@ -42,6 +42,8 @@ final class OffsetReservation {
   /** The update of the ceiling in lin-kv that is in progress, or null if there is none. */
   private @Nullable CompletionStage<Void> pendingRaise;
 
+  private int callersOfRaise;
+
   OffsetReservation(KvClient linKv, Scheduler scheduler, long blockSize) {
     this.linKv = linKv.untilAnswered();
     this.scheduler = scheduler;
@@ -91,7 +93,9 @@ final class OffsetReservation {
 
   /**
    * Completes once this node may use the given offset. If the offset is not reserved yet, raises
-   * the ceiling to one block above it. Concurrent callers share one update of lin-kv.
+   * the ceiling above it. Concurrent callers share one update of lin-kv, which adds a block for
+   * each of them. Otherwise, busy nodes would keep a slow lin-kv so contended that one of them
+   * starves.
    */
   CompletionStage<Void> reserve(long offset) {
     if (isReserved(offset)) {
@@ -101,10 +105,12 @@ final class OffsetReservation {
       return started.thenCompose(unused -> reserve(offset));
     }
     if (pendingRaise == null) {
-      long minCeiling = offset + blockSize;
+      callersOfRaise = 0;
       pendingRaise =
-          raiseCeiling(stored -> Math.max(stored, minCeiling)).thenRun(() -> pendingRaise = null);
+          raiseCeiling(stored -> Math.max(stored, offset + callersOfRaise * blockSize))
+              .thenRun(() -> pendingRaise = null);
     }
+    callersOfRaise++;
     return pendingRaise.thenCompose(unused -> reserve(offset));
   }
 

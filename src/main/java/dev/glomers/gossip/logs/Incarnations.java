@@ -36,7 +36,11 @@ public final class Incarnations {
 
   /** Derives an incarnation number from the wall clock, for a node whose state may be lost. */
   public static long numberFromClock(Instant now, RandomGenerator random) {
-    return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
+    return lowestNumberAt(now) + random.nextInt(RANDOM_RANGE);
+  }
+
+  public static long lowestNumberAt(Instant now) {
+    return now.toEpochMilli() * RANDOM_RANGE;
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.glomers.gossip.logs;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.toSet;
 
 import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Arrival.StabilityNotice;
@@ -58,9 +57,6 @@ public final class Replica {
 
   /** The items that will be dropped once their replacements are durable, oldest request first. */
   private final Queue<PendingDrop> pendingDrops = new ArrayDeque<>();
-
-  /** How many items at the start of each log are known to be dropped, so a search can skip them. */
-  private final Map<String, Integer> droppedPrefixLengths = new HashMap<>();
 
   /** The number of arrivals that {@link #checkInvariants} has already checked. */
   private int checkedCount;
@@ -236,14 +232,7 @@ public final class Replica {
       int index = pendingDrops.remove().index();
       Arrival dropped = arrivals.get(index);
       arrivals.set(index, new Item(dropped.log(), dropped.end(), Json.NULL));
-      if (dropsItems() && dropped.end() == droppedPrefixLength(dropped.log()) + 1) {
-        droppedPrefixLengths.put(dropped.log(), dropped.end());
-      }
     }
-  }
-
-  private int droppedPrefixLength(String log) {
-    return droppedPrefixLengths.getOrDefault(log, 0);
   }
 
   /** Returns the number of arrivals that precede an item, whose position counts from 1. */
@@ -297,26 +286,6 @@ public final class Replica {
     return arrivals.subList(count, arrivals.size()).stream()
         .filter(arrival -> !isObsolete(arrival, version))
         .toList();
-  }
-
-  /**
-   * Returns the items of this node's own log after the first {@code count}, for a write to the
-   * key-value store. The result omits dropped items, and items that will be dropped as soon as that
-   * write completes. It always includes the last item, which preserves the log's length.
-   */
-  public List<Arrival> ownItemsAfter(int count) {
-    Set<Integer> aboutToBeDropped = pendingDrops.stream().map(PendingDrop::index).collect(toSet());
-    int length = length(ownLog());
-    List<Arrival> items = new ArrayList<>();
-    int obsoleteCount = Math.min(droppedPrefixLength(ownLog()), length - 1);
-    for (int position = Math.max(count, obsoleteCount) + 1; position <= length; position++) {
-      int index = indexOfItem(ownLog(), position);
-      Arrival item = arrivals.get(index);
-      if (position == length || !(aboutToBeDropped.contains(index) || isObsolete(item, version))) {
-        items.add(item);
-      }
-    }
-    return items;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.glomers.gossip.persistence;
 import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
+import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.gossip.persistence.Persister.Recovery;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Every write is a compare-and-set (CAS) that expects the value of the previous write.
- *   <li>A new incarnation first claims the last chunk, with a CAS that puts its own token into the
+ *   <li>A new incarnation first claims the last chunk, with a CAS that puts its own number into the
  *       chunk. The claim fences off earlier incarnations: their delayed writes fail.
  *   <li>After the claim, only this incarnation writes. If a retried CAS finds an unexpected value,
  *       an earlier attempt of the same CAS must therefore have succeeded.
@@ -73,8 +74,8 @@ public final class KvPersister {
   /** The items that are in this node's own chunks. */
   private final VersionVector stored = new VersionVector();
 
-  /** The number of this node's earlier starts. Until the claim succeeds, the highest one tried. */
-  private long fencingToken = -1;
+  /** This incarnation's number. Until the claim succeeds, the highest number seen or attempted. */
+  private long incarnationNumber = -1;
 
   /** The index of this node's last chunk, which is the only chunk that can still change. */
   private int lastChunkIndex;
@@ -85,7 +86,7 @@ public final class KvPersister {
   /**
    * A value in the key-value store. The component names are the stored JSON field names.
    *
-   * @param life the fencing token of the incarnation that wrote the chunk
+   * @param life the number of the incarnation that wrote the chunk, which acts as a fencing token
    * @param log the items in the chunk
    * @param full whether the chunk is closed, in which case later items go under the next key
    */
@@ -100,15 +101,16 @@ public final class KvPersister {
 
   /**
    * Claims an incarnation number and, if this node has run before, reads the items of all nodes.
-   * The numbers begin at 1, because the node may have had the number 0 with another durability.
+   * The number comes from the wall clock too, because an empty store does not prove a first start.
    */
   public CompletionStage<Recovery> recover() {
     // Try to create the first chunk, so that a node's first start needs only one round trip. If the
     // chunk exists already, treat this start as a restart.
-    return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(0, List.of(), false))
-        .thenRun(() -> fencingToken = 0)
+    long first = Incarnations.lowestNumberAt(scheduler.wallClock());
+    return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(first, List.of(), false))
+        .thenRun(() -> incarnationNumber = first)
         .exceptionallyCompose(failure -> recoverAfterRestart())
-        .thenApply(unused -> new Recovery(fencingToken + 1, recovered, Writer::new));
+        .thenApply(unused -> new Recovery(incarnationNumber, recovered, Writer::new));
   }
 
   private CompletionStage<Void> recoverAfterRestart() {
@@ -117,20 +119,23 @@ public final class KvPersister {
         .thenCompose(unused -> readAllPeers());
   }
 
-  /** Reads this node's chunks up to the last chunk, and writes the next fencing token to it. */
+  /**
+   * Reads this node's chunks up to the last chunk, and writes the next incarnation number to it.
+   */
   private CompletionStage<Void> claimLastChunk() {
     return kv.read(lastChunkKey(), Json.class)
         .thenCompose(
             value -> {
-              Chunk emptyChunk = new Chunk(fencingToken, List.of(), false);
+              Chunk emptyChunk = new Chunk(incarnationNumber, List.of(), false);
               Chunk chunk = value.map(json -> json.as(Chunk.class)).orElse(emptyChunk);
               if (chunk.full()) {
-                fencingToken = chunk.life();
+                incarnationNumber = chunk.life();
                 recovered.addAll(chunk.log());
                 lastChunkIndex++;
                 return claimLastChunk();
               }
-              fencingToken = chunk.life() + 1;
+              incarnationNumber =
+                  Math.max(chunk.life() + 1, Incarnations.lowestNumberAt(scheduler.wallClock()));
               inheritedItems = chunk.log();
               return kv.casOrCreate(lastChunkKey(), value.orElse(Json.NULL), claimedChunk())
                   .thenRun(() -> recovered.addAll(inheritedItems));
@@ -139,7 +144,7 @@ public final class KvPersister {
 
   /** Returns the last chunk as this incarnation's claim leaves it. */
   private Chunk claimedChunk() {
-    return new Chunk(fencingToken, inheritedItems, false);
+    return new Chunk(incarnationNumber, inheritedItems, false);
   }
 
   private CompletionStage<Void> readAllPeers() {
@@ -270,7 +275,7 @@ public final class KvPersister {
     private void write(List<Arrival> items, boolean isFull, int arrivalCount) {
       List<Extent> allItems = new ArrayList<>(inheritedItems);
       allItems.addAll(Encoding.encode(items));
-      Json newValue = Json.of(new Chunk(fencingToken, allItems, isFull));
+      Json newValue = Json.of(new Chunk(incarnationNumber, allItems, isFull));
       compareAndSet(storedValue, newValue)
           .thenRun(
               () -> {

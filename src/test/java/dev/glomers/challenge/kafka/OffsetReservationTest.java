@@ -118,17 +118,17 @@ class OffsetReservationTest {
   }
 
   @Test
-  void concurrentReservationsShareOneCeilingUpdateAndRetryIfItIsTooLow() {
+  void concurrentReservationsShareOneUpdateWithABlockForEachAndRetryIfItIsTooLow() {
     startFirstIncarnation();
     var first = reservation.reserve(150).toCompletableFuture();
     var second = reservation.reserve(160).toCompletableFuture();
-    var third = reservation.reserve(300).toCompletableFuture();
-    serveCeilingUpdate("'type':'error','code':20", "'to':250");
+    var third = reservation.reserve(500).toCompletableFuture();
+    serveCeilingUpdate("'type':'error','code':20", "'to':450");
     assertThat(first).isDone();
     assertThat(second).isDone();
     assertThat(third).isNotDone();
     assertThat(node.drainSent()).singleElement().asString().contains("'key':'kafka/ceiling'");
-    node.receive("lin-kv", "'type':'read_ok','value':250,'in_reply_to':4");
+    node.receive("lin-kv", "'type':'read_ok','value':450,'in_reply_to':4");
     node.receive("lin-kv", "'type':'cas_ok','in_reply_to':5");
     assertThat(third).isDone();
   }

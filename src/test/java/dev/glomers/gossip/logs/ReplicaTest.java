@@ -9,7 +9,6 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.TestInvariants;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ReplicaTest {
@@ -128,8 +127,6 @@ class ReplicaTest {
     dropping.drop("n1.1", 1);
     assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
-    assertThat(Encoding.encode(dropping.ownItemsAfter(0)))
-        .containsExactly(new Extent("n1.1", 1, List.of(B)));
     dropping.markDurable(2);
     assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
@@ -171,17 +168,6 @@ class ReplicaTest {
   }
 
   @Test
-  void pendingDropInAnotherLogDoesNotAffectOwnItems() {
-    dropping.trackDurability();
-    dropping.appendOwn(A);
-    dropping.addIfNew(new Item("n2.1", 1, B));
-    dropping.addIfNew(new Item("n2.1", 2, C));
-    dropping.drop("n2.1", 1);
-    assertThat(Encoding.encode(dropping.ownItemsAfter(0)))
-        .containsExactly(new Extent("n1.1", 0, List.of(A)));
-  }
-
-  @Test
   void eachItemIsReportedToInvariantCheckerOnce() {
     TestInvariants invariants = new TestInvariants();
     replica.appendOwn(A);
@@ -211,20 +197,5 @@ class ReplicaTest {
     replica.markStable("n1.1", 2);
     replica.checkInvariants(invariants);
     assertThat(invariants.violatedConditions()).contains("the node holds every stable item");
-  }
-
-  @Test
-  void writeOfACounterDoesNotInspectAllOfItsEarlierTotals() {
-    // The replica asks whether the application drops items for each null item that it inspects.
-    AtomicInteger inspected = new AtomicInteger();
-    Replica counter = new Replica(new Incarnations("n1.1"), () -> inspected.incrementAndGet() > 0);
-    int adds = 1000;
-    counter.appendOwn(A);
-    for (int position = 2; position <= adds; position++) {
-      Item total = counter.appendOwn(Json.of(position));
-      counter.drop("n1.1", position - 1);
-      assertThat(counter.ownItemsAfter(0)).containsExactly(total);
-    }
-    assertThat(inspected).hasValueLessThan(2 * adds);
   }
 }

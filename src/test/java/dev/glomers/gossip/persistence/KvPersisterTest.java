@@ -13,6 +13,7 @@ import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class KvPersisterTest {
   private static final Duration WRITE_DELAY = Duration.ofMillis(5);
 
-  private final TestScheduler scheduler = new TestScheduler();
+  private final TestScheduler scheduler = TestScheduler.atEpoch();
   private final TestNode node = new TestNode(scheduler).start((cluster, on) -> {});
   private CompletableFuture<Persister.Recovery> recovery = new CompletableFuture<>();
   private final KvPersister store =
@@ -116,7 +117,7 @@ class KvPersisterTest {
     assertThat(takeRequest()).isEqualTo(cas("log/n1/0", "null", chunk(0, "", false)));
     assertThat(recovery).isNotDone();
     replyCasOk();
-    assertRecoveredAs(1);
+    assertRecoveredAs(0);
     assertThat(node.drainSent()).isEmpty();
   }
 
@@ -127,7 +128,7 @@ class KvPersisterTest {
     scheduler.advance(Duration.ofMillis(1600));
     assertThat(takeRequest()).isEqualTo(claim);
     replyCasOk();
-    assertRecoveredAs(1);
+    assertRecoveredAs(0);
     replyPreconditionFailed();
     scheduler.advance(Duration.ofMinutes(1));
     assertThat(node.drainSent()).isEmpty();
@@ -144,7 +145,7 @@ class KvPersisterTest {
     replyCasOk();
     replyKeyMissing();
     replyKeyMissing();
-    assertRecoveredAs(2);
+    assertRecoveredAs(1);
   }
 
   @Test
@@ -164,7 +165,7 @@ class KvPersisterTest {
     replyKeyMissing();
     assertThat(recovery).isNotDone();
     replyReadOk(chunk(0, "['n2.0',1,['c']]", false));
-    assertRecoveredAs(5);
+    assertRecoveredAs(4);
     assertThat(recovery.join().extents())
         .containsExactly(extent("n1.3", 0, "a"), extent("n2.0", 0, "b"), extent("n2.0", 1, "c"));
   }
@@ -241,6 +242,15 @@ class KvPersisterTest {
                 chunk(0, "['n1.0',0,[1,2,3]]", false)));
     replyCasOk();
     assertThat(replica.durableCount()).isEqualTo(3);
+  }
+
+  @Test
+  void emptyStoreDoesNotRepeatTheNumberOfAnEarlierStart() {
+    scheduler.setWallClock(Instant.ofEpochMilli(1));
+    startRecovery();
+    replyCasOk();
+
+    assertRecoveredAs(1024);
   }
 
   @Test
