@@ -143,7 +143,7 @@ public final class Replication implements Observed {
    *     large or too deeply nested for a message, or as {@link #requireRoom()} does
    */
   public void requireRoom(Json item) {
-    ItemLimits.check(item);
+    Json.ofPayload(item);
     requireRoom();
   }
 

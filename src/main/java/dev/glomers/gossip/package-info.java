@@ -50,7 +50,7 @@
  *
  * <p>A message carries at most 1 MiB of arrivals, plus one item. A larger backlog goes ahead of its
  * batch in <i>pages</i>, which {@code PageTransfer} explains. A node refuses an item that is too
- * large or too deeply nested for a message; see {@code ItemLimits}.
+ * large or too deeply nested for a message; see {@link dev.glomers.protocol.Json#ofPayload}.
  *
  * <h2>Normal operation</h2>
  *

@@ -37,6 +37,9 @@ public final class Json {
   /** Leaves ten levels for the messages, snapshots and journal records that enclose a payload. */
   private static final int MAX_PAYLOAD_DEPTH = JsonReader.MAX_DEPTH - 10;
 
+  /** A node reads lines of up to 64 MiB, and other payloads may fill 1 MiB of the same message. */
+  private static final int MAX_PAYLOAD_MEBIBYTES = 62;
+
   private static final int NOT_SMALL = -1;
 
   /**
@@ -87,13 +90,18 @@ public final class Json {
 
   /**
    * Converts a value like {@link #of}, for a node that will enclose it in its own messages or
-   * journal records. Those must stay within the depth that a node can read.
+   * journal records. Those must stay within the size and the depth that a node can read.
    *
-   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} if the value is nested more than
-   *     9,990 levels deep
+   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} if the value is larger than 62
+   *     MiB, or nested more than 9,990 levels deep
    */
   public static Json ofPayload(Object value) {
     Json json = of(value);
+    if (json.length() > (MAX_PAYLOAD_MEBIBYTES << 20)) {
+      throw new RpcException(
+          ErrorCode.MALFORMED_REQUEST,
+          "too large to replicate: more than " + MAX_PAYLOAD_MEBIBYTES + " MiB");
+    }
     if (json.isNestedDeeperThan(MAX_PAYLOAD_DEPTH)) {
       throw new RpcException(
           ErrorCode.MALFORMED_REQUEST,

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a node accepts only the items that all nodes can read again. */
-class ItemLimitsTest {
+class OversizedItemsTest {
   record ReadOk(List<Json> messages) {}
 
   private static String nested(int depth) {
@@ -39,34 +39,34 @@ class ItemLimitsTest {
         new TestCluster<>(
             2, Configs.gossip(Map.of("durability", durability)).andThen(Broadcast::new));
 
-    assertThat(broadcast(cluster, nested(ItemLimits.MAX_DEPTH + 1)).error())
+    assertThat(broadcast(cluster, nested(9_991)).error())
         .isEqualTo(ErrorCode.MALFORMED_REQUEST.code());
-    assertThat(broadcast(cluster, nested(ItemLimits.MAX_DEPTH)).isOk()).isTrue();
+    assertThat(broadcast(cluster, nested(9_990)).isOk()).isTrue();
     cluster.node(0).restart();
     broadcast(cluster, "7");
 
     for (int node = 0; node < 2; node++) {
       assertThat(cluster.request(node, "{'type':'read'}").body(ReadOk.class).messages()).hasSize(2);
     }
-    assertThat(cluster.logged()).singleElement().asString().contains("cannot be replicated");
+    assertThat(cluster.logged()).singleElement().asString().contains("too deep to replicate");
   }
 
   @Test
   void refusalNamesTheDepth() {
-    assertThatThrownBy(() -> ItemLimits.check(Json.ofTrustedText(nested(9_991))))
+    assertThatThrownBy(() -> Json.ofPayload(Json.ofTrustedText(nested(9_991))))
         .hasMessageContaining("more than 9990 levels");
   }
 
   @Test
   void bracketsInStringsAndSiblingsAddNoDepth() {
     String text = "[\"\\\"" + "[".repeat(20_000) + "\"" + ",{}".repeat(20_000) + "]";
-    assertThatCode(() -> ItemLimits.check(Json.ofTrustedText(text))).doesNotThrowAnyException();
+    assertThatCode(() -> Json.ofPayload(Json.ofTrustedText(text))).doesNotThrowAnyException();
   }
 
   @Test
   @Tag("long")
   void refusalNamesTheSize() {
     Json item = Json.ofTrustedText("1".repeat((62 << 20) + 1));
-    assertThatThrownBy(() -> ItemLimits.check(item)).hasMessageContaining("larger than 62 MiB");
+    assertThatThrownBy(() -> Json.ofPayload(item)).hasMessageContaining("more than 62 MiB");
   }
 }
