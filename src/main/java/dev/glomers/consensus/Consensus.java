@@ -74,7 +74,8 @@ import java.util.function.BiFunction;
  *
  * <ol>
  *   <li>Each incarnation of a node (one run of its process, from start to crash) is a client
- *       session (dissertation, 6.3), and gives its commands consecutive serial numbers.
+ *       session (dissertation, 6.3), and gives its commands consecutive serial numbers. A node
+ *       whose applied commands are rolled back abandons its session, and begins another.
  *   <li>The node keeps proposing a command to the leader until the command is in the node's own
  *       log. Commands that were lost with a leader are thus proposed to the next leader.
  *   <li>A leader appends a command only if its serial number directly follows the session's last

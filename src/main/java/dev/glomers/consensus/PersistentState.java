@@ -58,7 +58,8 @@ final class PersistentState {
    * An entry of the Raft log: a client's command, or the no-op with which a leader begins its term.
    *
    * @param term the term of the leader that created the entry
-   * @param session identifies the incarnation of the node that received the command from a client
+   * @param session identifies the client session of the node that received the command from a
+   *     client
    * @param serialNumber the position of the command among its session's commands, from 1
    */
   record LogEntry(long term, String session, long serialNumber, Json command) implements Tuple {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every election begins with a pre-vote (dissertation, 9.6): a server increments its term only
  * after a quorum has said that it would vote for the server. A server that returns from a partition
- * or a pause therefore cannot depose a working leader.
+ * or a pause therefore deposes a working leader only if it had become a candidate before.
  *
  * <pre>{@code
  *             election timeout           quorum of pre-votes           quorum of votes
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * receives AppendEntries from a current leader, and starts over when its election times out.
  *
  * <p>A server whose disk is full behaves as if it had crashed, until a write succeeds: it does not
- * lead, stand for election or answer requests. The other servers then carry on without it.
+ * lead, stand for election or grant a vote. The other servers then carry on without it.
  */
 final class Raft {
   /**
@@ -258,6 +258,11 @@ final class Raft {
 
   void onRequestVote(String candidate, RequestVote request) {
     if (state.isDiskFull()) {
+      // A refusal promises nothing, so it needs no write. As a veto, it protects this server's log.
+      if (!state.isCandidateUpToDate(request.lastLogIndex(), request.lastLogTerm())) {
+        Vote refusal = new Vote(request, state.currentTerm(), false, isRecovering);
+        send(candidate, refusal, "the candidate's log is behind");
+      }
       return;
     }
     boolean voteGranted = request.preVote() ? wouldVoteFor(request) : tryVote(candidate, request);

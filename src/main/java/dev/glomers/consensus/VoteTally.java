@@ -11,8 +11,8 @@ import java.util.Set;
  * not: the server may have forgotten entries. But another server then still holds those entries,
  * and refuses the candidate.
  *
- * <p>Invariant: a candidate that depends on a recovering voter wins only if no server has refused
- * it within the veto timeout. {@link #isNewCluster} and {@link #MAX_VETOES} are the only
+ * <p>Invariant: a candidate that depends on a recovering voter wins only if no server's refusal
+ * stands at the end of the veto timeout. {@link #isNewCluster} and {@link #MAX_VETOES} are the only
  * exceptions.
  *
  * <p>Writes may thus be lost if that other server is unreachable. Closing this gap needs an
@@ -38,8 +38,9 @@ final class VoteTally {
   private final Set<String> refused = new HashSet<>();
 
   /**
-   * Whether the candidate knows of no earlier election. Its voters know of none either, or it would
-   * adopt their term. Such a quorum looks like a new cluster, and does not wait for slow starters.
+   * Whether the candidate knows of no earlier election. Those who grant its pre-vote know of none
+   * either, or it would adopt their term. Such a quorum looks like a new cluster, and does not wait
+   * for slow starters.
    */
   private boolean isNewCluster;
 

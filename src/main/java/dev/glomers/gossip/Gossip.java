@@ -212,7 +212,9 @@ public final class Gossip {
               started.complete(replication);
               return state.thenApply(
                   items -> {
-                    receiver.complete(new HistoryCheck(replication, items, recovery.extents()));
+                    boolean isFromJournal = config.durability() == Durability.DISK;
+                    receiver.complete(
+                        new HistoryCheck(replication, items, recovery.extents(), isFromJournal));
                     return items;
                   });
             });

@@ -16,6 +16,11 @@ import java.util.List;
  * node's next incarnation, unless they are lost. A journal that returns after the node has run
  * without it breaks that assumption. A node therefore exchanges no items before it has compared its
  * recovered state with a peer's version vector, and stops for good if the comparison fails.
+ *
+ * <p>One peer is enough. An entry can have become stable without the journal only after every node
+ * had received an item of the incarnation that ran without the journal. That item arrived with all
+ * that its incarnation held, so a recovered item that the peer lacks has been given up. The check
+ * misses this only if that peer has lost its own items too.
  */
 final class HistoryCheck {
   private static final String CAUSE =
@@ -30,10 +35,15 @@ final class HistoryCheck {
   /** The logs of this node's earlier incarnations, if the application relies on stability. */
   private final List<String> earlierLogs;
 
+  /** Whether the recovered state is one journal. A store also has newer items of other nodes. */
+  private final boolean isFromJournal;
+
   private boolean hasPassed;
   private boolean hasFailed;
 
-  HistoryCheck(Replication replication, Items items, List<Extent> recoveredItems) {
+  HistoryCheck(
+      Replication replication, Items items, List<Extent> recoveredItems, boolean isFromJournal) {
+    this.isFromJournal = isFromJournal;
     this.replication = replication;
     this.items = items;
     if (items.wantStability()) {
@@ -52,7 +62,7 @@ final class HistoryCheck {
   void onSync(String sender, Sync sync) {
     if (!hasPassed && !hasFailed) {
       VersionVector ofPeer = Encoding.decodeVersion(sync.have());
-      hasFailed = earlierLogs.stream().anyMatch(log -> isGivenUp(log, ofPeer));
+      hasFailed = recovered.logNames().stream().anyMatch(log -> isGivenUp(log, ofPeer));
       hasPassed = !hasFailed;
       if (hasFailed) {
         items.stopped(CAUSE);
@@ -64,12 +74,23 @@ final class HistoryCheck {
     }
   }
 
-  /** Returns whether a peer lacks items of a log, but holds those of an unknown successor. */
+  /**
+   * Returns whether a peer lacks items of a log that a later incarnation of this node lacked too.
+   */
   private boolean isGivenUp(String log, VersionVector ofPeer) {
-    return ofPeer.length(log) < recovered.length(log)
-        && ofPeer.logNames().stream()
-            .filter(other -> isOfThisNode(other) && !earlierLogs.contains(other))
-            .anyMatch(other -> Incarnations.isNewer(other, log));
+    if (ofPeer.length(log) >= recovered.length(log)) {
+      return false;
+    } else if (isOfThisNode(log)) {
+      return holdsUnknownSuccessorOf(log, ofPeer);
+    }
+    return isFromJournal
+        && earlierLogs.stream().anyMatch(own -> holdsUnknownSuccessorOf(own, ofPeer));
+  }
+
+  private boolean holdsUnknownSuccessorOf(String ownLog, VersionVector ofPeer) {
+    return ofPeer.logNames().stream()
+        .filter(other -> isOfThisNode(other) && !earlierLogs.contains(other))
+        .anyMatch(other -> Incarnations.isNewer(other, ownLog));
   }
 
   private boolean isOfThisNode(String log) {

@@ -1,5 +1,6 @@
 package dev.glomers.runtime;
 
+import dev.glomers.support.text.Notice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,8 +108,6 @@ public final class GroupCommit {
   /**
    * Writes the unsaved changes immediately, or after the current write if one is in progress. If
    * collecting or encoding the changes throws, the waiting actions remain for the next call.
-   *
-   * @throws IllegalStateException if the changes are a snapshot without records
    */
   public void write() {
     isWriteRequested = true;
@@ -123,8 +122,9 @@ public final class GroupCommit {
     isWriteRequested = false;
     Changes changes = unsavedChanges.get();
     if (expectsChanges && changes.replace() && changes.records().isEmpty()) {
-      throw new IllegalStateException(
-          "a snapshot without records would leave the old journal in place; give an empty state a"
+      // Programs may use such changes to say that nothing has changed, so they must not fail.
+      Notice.printOnce(
+          "a snapshot without records leaves the old journal in place; give an empty state a"
               + " record, or set replace to false if nothing has changed");
     }
     if (storage == null || changes.records().isEmpty()) {

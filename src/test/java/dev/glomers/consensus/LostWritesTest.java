@@ -83,6 +83,25 @@ class LostWritesTest {
   }
 
   @Test
+  void nodeWithAFullDiskVetoesACandidateThatLacksItsWrite() {
+    TestCluster<UncheckedCounter> cluster = start(3, 1, 16_384);
+    isolate(cluster, 3, 2);
+    cluster.request(0, new RaftCounter.Add(7));
+    cluster.run(Duration.ofSeconds(1));
+    disks.fill("n0");
+    cluster.request(0, new RaftCounter.Read());
+    cluster.run(Duration.ofMillis(300));
+
+    cluster.heal();
+    restartWith(cluster, 1, List.of());
+    cluster.run(SETTLE_TIME);
+    disks.free("n0");
+    cluster.run(SETTLE_TIME);
+
+    assertThat(agreedSum(cluster, 3)).isEqualTo(7);
+  }
+
+  @Test
   void replicasAgreeAfterOneNodeHasLedTheSameRoundTwice() {
     TestCluster<UncheckedCounter> cluster = start(3, 1, 16_384);
     add(cluster, 0, 1, 1);

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.protocol.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("replaces stderr")
 class GroupCommitTest {
   private final TestScheduler scheduler = new TestScheduler();
   private final List<CompletableFuture<Void>> pendingWrites = new ArrayList<>();
@@ -121,11 +126,18 @@ class GroupCommitTest {
   }
 
   @Test
-  void snapshotWithoutRecordsIsRefusedInsteadOfAcknowledged() {
+  void snapshotWithoutRecordsChangesNothingAndSaysSo() {
     replace = true;
-    assertThatThrownBy(() -> commit.whenDurable(() -> events.add("acknowledged")))
-        .hasMessageContaining("a snapshot without records");
-    assertThat(events).isEmpty();
+    PrintStream originalErr = System.err;
+    ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
+    try {
+      commit.whenDurable(() -> events.add("acknowledged"));
+    } finally {
+      System.setErr(originalErr);
+    }
+    assertThat(stderr.toString(StandardCharsets.UTF_8)).contains("a snapshot without records");
+    assertThat(events).containsExactly("durable []", "acknowledged");
   }
 
   @Test

@@ -98,7 +98,8 @@ import java.util.function.Function;
  *       used ({@link OffsetReservation}). The node therefore reuses no offset, not even an offset
  *       that only a client has seen, and needs no peer to accept sends.
  *   <li>An earlier incarnation may have reported committed offsets to a client, so {@code
- *       list_committed_offsets} waits until the node has caught up with its peers.
+ *       list_committed_offsets} waits until the node has caught up with its peers. Only if lin-kv
+ *       is silent does the node rely on its journal.
  * </ul>
  *
  * <p>The durability and {@link GossipConfig.Acknowledge} decide which acknowledged entries a crash
@@ -196,7 +197,7 @@ public final class Kafka implements Challenge {
         ListCommittedOffsets.class,
         request ->
             started
-                .thenCompose(KafkaReplica::whenCaughtUp)
+                .thenCompose(replica -> replica.whenCaughtUp(ErrorCode.TEMPORARILY_UNAVAILABLE))
                 .thenApply(
                     unused -> new ListCommittedOffsetsOk(logs.committedOffsets(request.keys()))));
   }
@@ -208,7 +209,7 @@ public final class Kafka implements Challenge {
         replication ->
             new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
     if (cluster.size() == 1) {
-      return gossip.start(cluster, on, newReplica);
+      return gossip.start(cluster, on, newReplica).thenApply(KafkaReplica::beginRecovery);
     }
     offsetBlockWarnings(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletionStage<Long> firstOffset = reservation.start(cluster.self());

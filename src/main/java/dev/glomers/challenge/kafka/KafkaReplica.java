@@ -7,6 +7,7 @@ import dev.glomers.gossip.Replication;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
@@ -31,6 +32,8 @@ final class KafkaReplica implements Items {
   /** How long a node that has recovered entries waits for lin-kv before it relies on them. */
   private static final Duration MAX_WAIT_FOR_LIN_KV = Duration.ofSeconds(3);
 
+  private static final Duration BARRIER_RETRY_DELAY = Duration.ofSeconds(1);
+
   private final Replication replication;
   private final Acknowledge acknowledge;
   private final Scheduler scheduler;
@@ -46,11 +49,8 @@ final class KafkaReplica implements Items {
   /** The commits that name an entry which is not visible yet, oldest first. */
   private final List<WaitingCommit> waitingCommits = new ArrayList<>();
 
-  /** Completes once this node has caught up, and says whether it had to fetch its peers' items. */
-  private CompletionStage<Boolean> caughtUp = NonBlockingFuture.done().thenApply(unused -> false);
-
-  /** The stage of the empty item that follows the fetched items, or null before it is added. */
-  private @Nullable CompletionStage<Void> barrier;
+  /** Completes once this node knows every commit that it may have reported before a restart. */
+  private final CompletableFuture<Void> caughtUp = new NonBlockingFuture<>();
 
   /** The reason why the gossip engine has stopped, or null while the engine is running. */
   private @Nullable String causeOfStop;
@@ -70,35 +70,45 @@ final class KafkaReplica implements Items {
     this.logs = logs;
   }
 
-  /** Begins to catch up with the peers, unless lin-kv says that this is the node's first start. */
+  /**
+   * Catches up with the peers, unless lin-kv says that this is the node's first start. If lin-kv is
+   * silent, the node relies on its journal, so that a journal stays readable without a cluster. At
+   * the level ALL it cannot, because only peers confirm a commit.
+   */
   KafkaReplica beginRecovery() {
     // A journal can be older than lin-kv's ceiling, which must cover the recovered offsets too.
     reservation.reserve(logs.highestOffset());
-    CompletableFuture<Boolean> mustAskPeers = new NonBlockingFuture<>();
-    reservation.whenStarted().thenRun(() -> mustAskPeers.complete(reservation.floor() > 0));
-    // A journal must stay readable without a cluster, but at level ALL only peers confirm a commit.
-    if (logs.highestOffset() >= 0 && acknowledge != Acknowledge.ALL) {
-      scheduler.after(MAX_WAIT_FOR_LIN_KV, () -> mustAskPeers.complete(false));
-    }
-    caughtUp =
-        mustAskPeers.thenCompose(
-            asks -> asks ? replication.catchUp().thenApply(unused -> true) : mustAskPeers);
+    Scheduler.Timer fallback =
+        logs.highestOffset() >= 0 && acknowledge != Acknowledge.ALL
+            ? scheduler.after(MAX_WAIT_FOR_LIN_KV, () -> caughtUp.complete(null))
+            : () -> {};
+    reservation
+        .whenStarted()
+        .thenRun(
+            () -> {
+              fallback.cancel();
+              if (reservation.floor() > 0) {
+                replication.catchUp().thenRun(this::addBarrier);
+              } else {
+                caughtUp.complete(null);
+              }
+            });
     return this;
   }
 
-  /**
-   * Completes once this node has caught up, and an empty item after the fetched ones has met the
-   * acknowledgement level. Everything that the node has fetched then meets that level too.
-   */
-  CompletionStage<Void> whenCaughtUp() {
+  /** Once this empty item meets the level, so does everything that the node has fetched before. */
+  private void addBarrier() {
+    try {
+      Deferred.forward(replication.add(Json.NULL), caughtUp);
+    } catch (RpcException diskFull) {
+      scheduler.after(BARRIER_RETRY_DELAY, this::addBarrier);
+    }
+  }
+
+  /** Waits for the catch-up, or fails with an error code if the disk is full meanwhile. */
+  CompletionStage<Void> whenCaughtUp(ErrorCode codeOfFullDisk) {
     requireRunning();
-    return caughtUp.thenCompose(
-        hasFetched -> {
-          if (hasFetched && barrier == null) {
-            barrier = replication.add(Json.NULL);
-          }
-          return barrier == null ? NonBlockingFuture.done() : barrier;
-        });
+    return replication.failOnFullDisk(caughtUp, codeOfFullDisk);
   }
 
   void requireRunning() {
@@ -137,7 +147,7 @@ final class KafkaReplica implements Items {
     // An entry that is not visible here may have been visible before this node restarted.
     return logs.isVisibleUpTo(offsets)
         ? commitVisible(offsets)
-        : caughtUp.thenCompose(unused -> commitOnceVisible(offsets));
+        : whenCaughtUp(ErrorCode.CRASH).thenCompose(unused -> commitOnceVisible(offsets));
   }
 
   private CompletionStage<Void> commitOnceVisible(Map<String, Long> offsets) {

@@ -119,7 +119,9 @@ final class OffsetReservation {
    * that later appends do not have to wait for lin-kv.
    */
   void reserveAhead(long offset) {
-    reserve(offset + blockSize / 2);
+    if (pendingRaise == null) {
+      reserve(offset + blockSize / 2);
+    }
   }
 
   /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * lists it. The peer is <i>ahead</i> while this node lacks an arrival of such a list.
  *
  * <p><b>Invariant:</b> if an item is confirmed, this node holds everything that the peer held when
- * it reported the item. A confirmation is never withdrawn.
+ * it reported the item. A confirmation is withdrawn only if the peer restarts.
  *
  * <p><b>Progress:</b> this node awaits one report at a time. Later reports do not extend the
  * awaited report, and its arrivals need not be durable here. The wait therefore ends at the latest

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -262,6 +263,20 @@ class KafkaOnDiskTest {
     assertThat(cluster.logged()).singleElement().asString().contains("without its journal");
   }
 
+  @Test
+  void nodeRefusesIfItsJournalReturnsWithAnEntryThatItsPeerHasLost() {
+    TestCluster<Kafka> cluster = startCluster("stored");
+    List<Json> ofPeer = List.of(Json.ofTrustedText("[\"n0.1\",0,[[\"k\",0,7]]]"));
+    List<Json> saved = Stream.concat(records.stream(), ofPeer.stream()).toList();
+    restartWith(cluster, List.of());
+    settle(cluster, 1, "{'type':'send','key':'k','msg':'visible'}");
+
+    restartWith(cluster, saved);
+    cluster.run(KafkaCluster.SETTLE_TIME);
+
+    assertThat(settle(cluster, 1, "{'type':'poll','offsets':{'k':0}}").isOk()).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({"all, false", "stored, true"})
   void restartedNodeListsNoCommitBelowOneThatItHasListed(String level, boolean isOutdated) {
@@ -278,6 +293,17 @@ class KafkaOnDiskTest {
     cluster.run(KafkaCluster.SETTLE_TIME);
 
     assertThat(KafkaCluster.offsetsIn(listed)).containsEntry("k", 1L);
+  }
+
+  @Test
+  void nodeThatHasCaughtUpListsItsCommitsOnAFullDisk() {
+    TestCluster<Kafka> cluster = startCluster("stored");
+    cluster.node(1).restart();
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    isDiskFull = true;
+
+    assertThat(settle(cluster, 1, "{'type':'list_committed_offsets','keys':['k']}").isOk())
+        .isTrue();
   }
 
   @Test

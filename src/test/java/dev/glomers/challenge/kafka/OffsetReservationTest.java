@@ -118,6 +118,14 @@ class OffsetReservationTest {
   }
 
   @Test
+  void sendsThatDoNotWaitAddNoBlocks() {
+    startFirstIncarnation();
+    reservation.reserveAhead(50);
+    reservation.reserveAhead(51);
+    serveCeilingUpdate("'type':'error','code':20", "'to':200");
+  }
+
+  @Test
   void concurrentReservationsShareOneUpdateWithABlockForEachAndRetryIfItIsTooLow() {
     startFirstIncarnation();
     var first = reservation.reserve(150).toCompletableFuture();
