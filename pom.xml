@@ -25,7 +25,7 @@
     <!-- The quick suite ends before the optimizing compiler would pay off; see contributing.md -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jit>
     <!-- The tests expect messages in English, and a stack in every exception -->
-    <argLine>${test.jit} -XX:-OmitStackTraceInFastThrow -Duser.language=en -Duser.country=US -Djqwik.database=target/jqwik-database -Djqwik.reporting.onlyfailures=true -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
+    <argLine>${test.jit} -XX:-OmitStackTraceInFastThrow --add-opens=java.base/java.util.concurrent=ALL-UNNAMED -Duser.language=en -Duser.country=US -Djqwik.database=target/jqwik-database -Djqwik.reporting.onlyfailures=true -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
 
     <!-- The quick suite leaves out the tests with this tag, runs one seed of each search, and tries
          few examples of each property. The profile long changes all three. -->

@@ -87,7 +87,10 @@ public final class Replication implements Observed {
     stability = new StabilityTracker(config, items, replica, membership);
     clientAcks = new ClientAcks(config, replica, membership, stability);
 
-    applyAll(Encoding.decode(recovery.extents()));
+    applyAll(
+        Encoding.decode(recovery.extents()).stream()
+            .filter(each -> mayRecover(each, cluster))
+            .toList());
     if (persistBeforeSending) {
       replica.trackDurability();
     }
@@ -105,6 +108,17 @@ public final class Replication implements Observed {
     // In a single-node cluster, all recovered items are stable at once.
     updateStabilityAndClientAcks();
     scheduler.every(Repair.CHECK_INTERVAL, this::onTick);
+  }
+
+  /**
+   * A store may hold an item that another node has given up, because that node has moved to another
+   * durability. Such an item would break stability, so only the item's own node recovers it then.
+   */
+  private boolean mayRecover(Arrival arrival, Cluster cluster) {
+    return config.durability() == Durability.DISK
+        || !items.wantStability()
+        || items.wantCausalOrder()
+        || Incarnations.nodeOf(arrival.log()).equals(cluster.self());
   }
 
   private boolean dropsItems() {
@@ -295,7 +309,7 @@ public final class Replication implements Observed {
     }
     membership.knownPeers().forEach(peer -> outbox.scheduleAck(peer, areAcksUrgent()));
     boolean hasNewOwnItems = replica.durableVersion().length(incarnation()) > ownLengthBefore;
-    if (hasNewOwnItems || (membership.isStar() && membership.isAnyTargetBehind())) {
+    if (hasNewOwnItems || membership.isAnyTargetBehind()) {
       outbox.scheduleBatches();
     }
     updateStabilityAndClientAcks();

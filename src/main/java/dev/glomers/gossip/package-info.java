@@ -155,8 +155,9 @@
  * <p>An arrival is <i>durable</i> once the node has saved what it needs to recover that arrival. A
  * journal on disk saves all of a node's arrivals. A key-value store saves the items that each node
  * added itself, with their causes if the application asks for them, and a restarted node reads the
- * saved items of all nodes. A node forwards and acknowledges only durable arrivals, in arrival
- * order. (The exception is a key-value store combined with {@code acknowledge=received}.)
+ * saved items of all nodes, or only its own if the application tracks stability. A node forwards
+ * and acknowledges only durable arrivals, in arrival order. (The exception is a key-value store
+ * combined with {@code acknowledge=received}.)
  *
  * <p>If its journal or store is intact, a restarted node therefore holds everything that it sent or
  * acknowledged. The node cannot tell whether that is the case, so the engine never relies on it.
