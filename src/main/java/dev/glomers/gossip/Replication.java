@@ -309,7 +309,10 @@ public final class Replication implements Observed {
     }
     membership.knownPeers().forEach(peer -> outbox.scheduleAck(peer, areAcksUrgent()));
     boolean hasNewOwnItems = replica.durableVersion().length(incarnation()) > ownLengthBefore;
-    if (hasNewOwnItems || membership.isAnyTargetBehind()) {
+    // A mesh node relays items together with its ack, but it owes no ack to a peer that has
+    // restarted.
+    boolean mustRelay = membership.isStar() || !outbox.isFlushScheduled();
+    if (hasNewOwnItems || (mustRelay && membership.isAnyTargetBehind())) {
       outbox.scheduleBatches();
     }
     updateStabilityAndClientAcks();

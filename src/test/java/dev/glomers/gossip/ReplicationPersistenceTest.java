@@ -46,12 +46,12 @@ class ReplicationPersistenceTest extends ScriptedPeers {
   }
 
   @Test
-  void meshNodeRelaysAPeersItemOnceItIsDurable() {
+  void meshNodeDoesNotScheduleForwardingWhenPeersItemBecomesDurable() {
     persistBeforeSending = true;
     Replication node = startMeshNode();
     deliverItem(node, "n0", 1);
     persister.completeWrite(1);
-    assertThat(advanceMillis(599)).containsExactly("batch to n0", "batch to n2");
+    assertThat(advanceMillis(599)).isEmpty();
     assertThat(advanceMillis(1)).contains("batch to n0");
   }
 

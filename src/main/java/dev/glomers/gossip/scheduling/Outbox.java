@@ -91,6 +91,10 @@ public final class Outbox {
     resetFlushTimer();
   }
 
+  public boolean isFlushScheduled() {
+    return batchDeadline != null || ackDeadline != null;
+  }
+
   private void resetFlushTimer() {
     if (flushTimer != null) {
       flushTimer.cancel();
