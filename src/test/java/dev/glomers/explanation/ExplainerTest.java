@@ -14,7 +14,6 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.workload.Runs;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.glomers.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.explanation.Shrinker;
 import dev.glomers.output.page.RunAddress;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.spec.TestSpec.Runner;
 import dev.glomers.support.error.UserError;

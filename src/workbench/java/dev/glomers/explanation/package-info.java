@@ -49,6 +49,9 @@
  *       hint. A caller may add the text of the cited lines with {@code SourceFiles}.
  * </ol>
  *
+ * <p>A short run is easier to explain, so {@link dev.glomers.explanation.Shrinker} first reduces a
+ * failing run to a small one with the same anomaly and facts.
+ *
  * <p>No class here knows a workload. If a bug is explained badly, improve the slice or a fact for
  * all workloads, or let the checker's {@link dev.glomers.simulation.workload.Evidence} name more of
  * the operations involved.

@@ -66,7 +66,7 @@
  * dev.glomers.simulation.world.Platform}, the same code tests real processes on the real clock.
  *
  * <p>Each fault, link, node and operation has its own random generator, so removing one of them
- * from a run does not change the random draws of the others. {@link
- * dev.glomers.simulation.search.Shrinker} relies on this to reduce a failing run.
+ * from a run does not change the random draws of the others. The {@code Shrinker} of the package
+ * {@code explanation} relies on this to reduce a failing run.
  */
 package dev.glomers.simulation;

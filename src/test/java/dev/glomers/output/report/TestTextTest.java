@@ -2,9 +2,9 @@ package dev.glomers.output.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.explanation.Shrinker;
 import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.TransactionBug;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.workload.Runs;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package dev.glomers.session.process;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Shrinker;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.ProgramNode;
 import dev.glomers.part.Figures;
@@ -14,7 +15,6 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Certainty;

@@ -2,6 +2,7 @@ package dev.glomers.session.simulate;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Shrinker;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.files.OutputWriter;
@@ -18,7 +19,6 @@ import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Recurrence;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.SavedFailure;

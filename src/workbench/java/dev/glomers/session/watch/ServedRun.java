@@ -1,6 +1,7 @@
 package dev.glomers.session.watch;
 
 import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Shrinker;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.output.page.EventSink;
@@ -10,7 +11,6 @@ import dev.glomers.session.simulate.SimulateSession;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.spec.TestSpec;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package dev.glomers.session.check.ladder;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Shrinker;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.Progress;
@@ -13,7 +14,6 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.StderrExcerpt;
-import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;

@@ -1,7 +1,5 @@
-package dev.glomers.simulation.search;
+package dev.glomers.explanation;
 
-import dev.glomers.explanation.Explainer;
-import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;

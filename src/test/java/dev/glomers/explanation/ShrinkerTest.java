@@ -1,4 +1,4 @@
-package dev.glomers.simulation.search;
+package dev.glomers.explanation;
 
 import static dev.glomers.workload.When.atNodes;
 import static org.assertj.core.api.Assertions.assertThat;
