@@ -152,6 +152,16 @@ public class ArchitectureTest {
   static final ArchRule packagesFormNoDependencyCycles =
       slices().matching("dev.glomers.(**)").should().beFreeOfCycles();
 
+  /** The rule above compares single packages, and would allow a cycle between these two trees. */
+  @ArchTest
+  static final ArchRule theSimulationKnowsNothingOfExplanations =
+      noClasses()
+          .that()
+          .resideInAPackage("dev.glomers.simulation..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("dev.glomers.explanation..");
+
   private static String[] withSubpackages(List<String> names) {
     return names.stream().map(name -> ROOT + name + "..").toArray(String[]::new);
   }
