@@ -151,7 +151,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
+              <target xmlns:unless="ant:unless">
                 <copy todir="target/quarkus-app">
                   <globmapper from="dev/glomers/*" to="*"/>
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/glomers"/>
@@ -172,6 +172,7 @@
                     <isfailure code="${status}"/>
                   </condition>
                 </fail>
+                <echo unless:blank="${said}" level="warning" message="${said}"/>
                 <move file="target/inputs" tofile="target/quarkus-app/inputs" failonerror="false" quiet="true"/>
               </target>
             </configuration>

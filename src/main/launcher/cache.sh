@@ -1,17 +1,24 @@
-# shellcheck shell=sh disable=SC2154
+# shellcheck shell=sh disable=SC2034,SC2154
 # Part of the launcher. A class archive fits one JDK and one path of the jar (on 17, a path without
-# blanks), so a package has none, and a build has one only for the JDK that built it. The first start
-# without an archive makes one in the user's cache, for a copy of the jar, and this script points
-# $app there. If that cannot be done, starts are only slower.
+# spaces and accents), so a package has none, and a build has one only for the JDK that built it. The
+# first start without an archive makes one in the user's cache, for a copy of the jar, and this
+# script points $app there. If that cannot be done, starts are only slower, and $no_archive says why.
 read -r checksum _ <"$launcher/checksum"
-cache=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
-case $cache/ in / | [!/]* | *:* | *!/*) return ;; esac
-cache=$cache/glomers/$checksum
+cache_root=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
+no_archive="the cache directory '$cache_root' is not usable; set XDG_CACHE_HOME to a writable directory"
+case $cache_root/ in / | [!/]* | *:* | *!/*) return ;; esac
+cache_root=$cache_root/glomers
+cache=$cache_root/$checksum
 
+# Succeeds if this JDK has trained in the cache. A training without an archive is not repeated.
 find_entry() {
   for entry in "$cache"/*; do
     if has_archive "$entry"; then
-      app=$entry
+      app=$entry no_archive=
+      return
+    elif is_trained "$entry" && [ ! -e "$entry/glomers.jsa" ]; then
+      no_archive="this JDK cannot archive classes in $cache_root; use JDK 25, or set XDG_CACHE_HOME"
+      no_archive="$no_archive to a directory whose path has no spaces or accents"
       return
     fi
   done
@@ -27,17 +34,32 @@ claim_entry() {
   mkdir -p "$cache" && mkdir "$entry"
 } 2>/dev/null
 
+# Each build has another checksum, so the cache would otherwise grow with every build of a project.
+remove_earlier_builds() {
+  for origin in "$cache_root"/*/origin; do
+    if [ "$origin" != "$cache/origin" ] && [ -e "$origin" ] && [ "$(cat "$origin")" = "$app" ]; then
+      rm -rf "${origin%/*}"
+    fi
+  done
+}
+
 fill_entry() (
   trap 'rm -rf "$entry"; exit' HUP INT TERM
+  remove_earlier_builds
+  printf '%s\n' "$app" >"$cache/origin"
   cp "$app/quarkus-run.jar" "$entry" && sh "$launcher/train.sh" "$java" "$entry" >"$entry/training.log" 2>&1
 )
 
-if ! find_entry && claim_entry; then
+find_entry && return
+if claim_entry; then
   if [ "$1" = node ]; then
     # A node must answer at once, and nothing else may hold its pipes
     (exec </dev/null >/dev/null 2>&1; fill_entry &)
   else
     echo "glomers: preparing quick starts, once, in $cache" >&2
-    fill_entry </dev/null && find_entry
+    fill_entry </dev/null && find_entry && return
   fi
+fi
+if [ -d "$entry" ]; then
+  no_archive="its training has not finished; see $entry/training.log"
 fi

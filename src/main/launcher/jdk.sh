@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154,SC3013
-# Part of the launcher. A class archive fits only the JDK that made it, so these functions identify
-# the JDK behind $java and record it beside the archive.
+# Part of the launcher. A class archive fits only the JDK and the jar with which it was made, so
+# these functions identify the JDK behind $java, and record both beside the archive.
 
 # Sets $jdk_java to the java executable inside the JDK that $java starts. If $java is a shim that
 # has no JDK, this function fails and leaves the shim's output in $shim_output.
@@ -23,16 +23,26 @@ find_jdk() {
   esac
 }
 
-# record_jdk <folder of an archive>: writes the path of $jdk_java to a file that has the same
-# modification time as $jdk_java. The time reveals a JDK that was upgraded in place.
-record_jdk() {
-  printf '%s\n' "$jdk_java" >"$1/glomers.jdk" && touch -r "$jdk_java" "$1/glomers.jdk"
+have_same_time() {
+  [ ! "$1" -nt "$2" ] && [ ! "$1" -ot "$2" ]
 }
 
-# has_archive <folder>: succeeds if the folder holds the jar and an archive that this JDK made.
-# Every node's start calls this function, so it starts no process.
+# record_training <folder of the jar>: writes the paths of $jdk_java and of the jar to a file that has
+# the same modification time as $jdk_java. The time reveals a JDK that was upgraded in place.
+record_training() {
+  printf '%s\n' "$jdk_java" "$1/quarkus-run.jar" >"$1/glomers.jdk" && touch -r "$jdk_java" "$1/glomers.jdk"
+}
+
+# is_trained <folder>: succeeds if train.sh has finished in this very folder, with this JDK.
+# Every node's start calls these functions, so they start no process.
+is_trained() {
+  [ -e "$1/glomers.jdk" ] && { read -r recorded_java && read -r recorded_jar; } <"$1/glomers.jdk" &&
+    [ "$recorded_jar" -ef "$1/quarkus-run.jar" ] &&
+    [ "$recorded_java" -ef "$jdk_java" ] && have_same_time "$1/glomers.jdk" "$jdk_java"
+}
+
+# has_archive <folder>: succeeds if the folder holds an archive that serves the classes of its jar.
+# train.sh keeps only such an archive, and gives it the modification time of the jar.
 has_archive() {
-  [ -e "$1/quarkus-run.jar" ] && [ -e "$1/glomers.jsa" ] && [ -e "$1/glomers.jdk" ] &&
-    read -r recorded_java <"$1/glomers.jdk" && [ "$recorded_java" -ef "$jdk_java" ] &&
-    [ ! "$1/glomers.jdk" -nt "$jdk_java" ] && [ ! "$1/glomers.jdk" -ot "$jdk_java" ]
+  is_trained "$1" && [ -e "$1/glomers.jsa" ] && have_same_time "$1/glomers.jsa" "$1/quarkus-run.jar"
 }

@@ -38,10 +38,25 @@ if [ -z "$(ls nodes)" ]; then
 fi
 chmod +x glomers nodes/*
 
+# Maelstrom may start 25 nodes right after the build, so the build fills the cache if they need it.
+provide_archive() (
+  set +e
+  app=$(cd -P quarkus-app && pwd)
+  no_archive=
+  # shellcheck source=src/main/launcher/jdk.sh
+  . "$launcher/jdk.sh"
+  find_jdk
+  # shellcheck source=src/main/launcher/cache.sh
+  has_archive "$app" || . "$launcher/cache.sh" 2>/dev/null
+  [ -z "$no_archive" ] || echo "Nodes will start slowly, because they have no class archive: $no_archive"
+)
+
 if [ -e quarkus-app/quarkus-run.jar ]; then
   cksum <quarkus-app/quarkus-run.jar >"$launcher/checksum"
   trap '[ $? = 0 ] || cat training.log >&2' EXIT
-  sh "$launcher/train.sh" "${JAVA_HOME:+$JAVA_HOME/bin/}java" quarkus-app >training.log 2>&1
+  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+  sh "$launcher/train.sh" "$java" quarkus-app >training.log 2>&1
+  provide_archive
 else
   rm -r "$launcher" # native
 fi

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# train.sh <java> <folder of the jar>: puts an archive of the classes that a start loads beside the jar.
+# train.sh <java> <folder of the jar>: puts an archive of the classes that a start loads beside the jar,
+# unless this JDK cannot archive classes from that folder.
 set -e
 launcher=${0%/*}
 java=$1
@@ -38,5 +39,14 @@ sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen
 # are for JDK 25; 17 ignores the option.
 run -Xshare:dump "-XX:SharedClassListFile=$list" "-XX:SharedArchiveFile=$app/glomers.jsa" -XX:+AOTClassLinking
 rm "$list" "$list.node" "$list.command"
-# The record comes last, because it also marks the archive as complete
-record_jdk "$app"
+
+# JDK 17 silently leaves out the classes of a jar whose path has a space or an accent, so only a
+# start can show whether the archive serves them.
+if run "-XX:SharedArchiveFile=$app/glomers.jsa" -Xlog:class+load --dry-run dev.glomers.Main |
+  grep -q 'glomers.Main source: shared objects file'; then
+  touch -r "$app/quarkus-run.jar" "$app/glomers.jsa"
+else
+  rm -f "$app/glomers.jsa"
+fi
+# The record comes last, because it also marks the training as complete
+record_training "$app"

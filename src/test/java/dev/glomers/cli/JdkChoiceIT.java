@@ -42,6 +42,7 @@ class JdkChoiceIT {
         case $argument in
           -fullversion) echo "JVM path is ${0%/bin/java}/lib/server/libjvm.so"; exit ;;
           -XX:DumpLoadedClassList=*) touch "${argument#*=}"; exit ;;
+          --dry-run) echo 'dev.glomers.Main source: shared objects file'; exit ;;
           -Xshare:dump) dump=true ;;
           -XX:SharedArchiveFile=*) archive=${argument#*=} ;;
         esac
@@ -62,11 +63,12 @@ class JdkChoiceIT {
   }
 
   @Test
-  void shimThatSelectsTheBuildJdkUsesTheClassArchiveFromTheBuild() throws Exception {
+  void shimThatSelectsTheBuildJdkUsesTheSameClassArchiveAsThatJdk() throws Exception {
+    variables.put("XDG_CACHE_HOME", "/dev/null");
     variables.put("SELECTED_JDK", System.getProperty("java.home"));
-    variables.put("_JAVA_OPTIONS", "-Xlog:class+load:stderr");
-    assertThat(glomers("node", "1").err()).contains("glomers.Main source: shared objects file");
-    assertThat(directory.resolve("cache")).doesNotExist();
+    String sourceBehindShim = sourceOfMainClass();
+    variables.put("JAVA_HOME", System.getProperty("java.home"));
+    assertThat(sourceBehindShim).isEqualTo(sourceOfMainClass());
   }
 
   @Test
@@ -114,6 +116,10 @@ class JdkChoiceIT {
     Result result = glomers("parts");
     assertThat(result.err()).contains(directory.resolve("cache").toString());
     assertThat(result.out()).isEqualTo(java(jdk) + "\n");
+  }
+
+  private String sourceOfMainClass() throws Exception {
+    return ClassArchiveIT.sourceOfMainClass(directory, variables, LauncherFixture.node("1-echo"));
   }
 
   private Path fakeJdk(String name, String version) throws IOException {

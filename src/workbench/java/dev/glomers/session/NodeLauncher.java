@@ -2,6 +2,7 @@ package dev.glomers.session;
 
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.source.ConfigFiles;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.PartSources;
@@ -9,6 +10,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +29,23 @@ public final class NodeLauncher {
   private static final String NODE_PROPERTY =
       "(%|glomers\\.|quarkus\\.(profile|config\\.|log\\.)).*";
 
+  /** The launcher sets this property to the reason why it has no class archive, if it has none. */
+  private static final String NO_ARCHIVE_PROPERTY = "dev.glomers.no-archive";
+
+  /** Without a class archive, this number of nodes needs several seconds to start on two cores. */
+  private static final int MANY_NODES = 10;
+
   private NodeLauncher() {}
+
+  /** Warns if a test's nodes may miss the deadline of {@code init} for lack of a class archive. */
+  public static void warnOfSlowStart(OfficialTest test) {
+    String reason = System.getProperty(NO_ARCHIVE_PROPERTY, "");
+    if (test.nodeCount() >= MANY_NODES && !reason.isEmpty()) {
+      Notice.printOnce(
+          "%d nodes will start slowly, and may reply to init too late, because they have no class archive: %s"
+              .formatted(test.nodeCount(), reason));
+    }
+  }
 
   /**
    * Returns a launcher whose node has the configuration that the part has in this process. It is

@@ -90,6 +90,9 @@ public final class MaelstromSession {
       try (CleanupScope scope = CleanupScope.open()) {
         Path launcher = NodeLauncher.findOrCreate(part, scope);
         for (TestCase testCase : TestCase.allOf(TestSpec.of(part.name()).build(), part)) {
+          if (runsOurLauncher()) {
+            NodeLauncher.warnOfSlowStart(testCase.test());
+          }
           Outcome outcome = runTest(testCase, launcher);
           outcomes.add(outcome);
           if (parts.size() > 1) {
@@ -102,7 +105,7 @@ public final class MaelstromSession {
     List<ResultRow> rows = outcomes.stream().map(Outcome::toRow).toList();
     ResultTable.print(rows, /* showsGoals= */ true, Console.stdout());
     // A user who passes a program to Maelstrom has just seen its name in the command.
-    if (extraFlags.stream().noneMatch(flag -> flag.startsWith("--bin"))) {
+    if (runsOurLauncher()) {
       Notice.print(WhoseNodes.describe(rows.stream().map(ResultRow::testCase).toList()));
     }
     for (Outcome outcome : outcomes) {
@@ -114,6 +117,10 @@ public final class MaelstromSession {
         .map(outcome -> outcome.verdict.status)
         .max(Comparator.comparingInt(ExitStatus::code))
         .orElse(ExitStatus.OK);
+  }
+
+  private boolean runsOurLauncher() {
+    return extraFlags.stream().noneMatch(flag -> flag.startsWith("--bin"));
   }
 
   /** Runs a test, and repeats it while it is valid only in a run whose partitions had no effect. */

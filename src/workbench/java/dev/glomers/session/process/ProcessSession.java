@@ -18,6 +18,7 @@ import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.session.ChallengeGuide;
+import dev.glomers.session.NodeLauncher;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.BusyMachine;
@@ -162,6 +163,9 @@ public final class ProcessSession {
    * @param fileSuffix the text to add to the names of the output files
    */
   private Sweep runTest(TestCase testCase, String fileSuffix) throws IOException {
+    if (usersProgram == null) {
+      NodeLauncher.warnOfSlowStart(testCase.test());
+    }
     RealProcesses processes =
         usersProgram == null ? RealProcesses.ofSolution(testCase.part()) : usersProgram;
     SizeLimits.requireFeasible(testCase.test(), MemoryEstimate.ofTester(testCase.test()));
