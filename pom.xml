@@ -59,6 +59,10 @@
       <artifactId>quarkus-jackson</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.smallrye.config</groupId>
+      <artifactId>smallrye-config</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.smallrye</groupId>
       <artifactId>jandex</artifactId>
     </dependency>
@@ -87,6 +91,7 @@
     </dependency>
 
     <dependency>
+      <!-- This is Quarkus's current name for quarkus-junit5 -->
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-junit</artifactId>
       <scope>test</scope>
