@@ -24,7 +24,7 @@ public final class PartSelector {
   /**
    * Returns the parts that a test selects, with the test's properties. With the textbook solution,
    * {@code all} means the parts that have a textbook solution. Warns of each setting in a file that
-   * has no effect on the parts.
+   * has no effect on the parts, and of tuning that they lack.
    *
    * @throws UserError if the part or the selected solution does not exist
    */
@@ -38,7 +38,7 @@ public final class PartSelector {
       parts = parts.stream().filter(part -> !part.lacksSelectedSolution()).toList();
     }
     parts.forEach(PartSelector::requireSolution);
-    new UnusedSettings(Parts.find()).warnings(parts).forEach(Notice::printOnce);
+    warnOfSettings(parts);
     return parts;
   }
 
@@ -77,8 +77,16 @@ public final class PartSelector {
   public static Part lookUpOne(String name) {
     List<Part> parts = lookUp(name);
     UserError.throwUnless(parts.size() == 1, "only one part can be shown at a time");
-    new UnusedSettings(Parts.find()).warnings(parts).forEach(Notice::printOnce);
+    warnOfSettings(parts);
     return parts.get(0);
+  }
+
+  private static void warnOfSettings(List<Part> parts) {
+    Parts catalog = Parts.find();
+    new UnusedSettings(catalog).warnings(parts).forEach(Notice::printOnce);
+    for (Part part : parts) {
+      new MissingTuning(catalog).warnings(part).forEach(Notice::printOnce);
+    }
   }
 
   private static List<Part> lookUp(String name) {

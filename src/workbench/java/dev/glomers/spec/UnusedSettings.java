@@ -203,7 +203,8 @@ public final class UnusedSettings {
         .toList();
   }
 
-  private static String shorten(String file) {
+  /** Returns a path below the working directory as a relative path. */
+  static String shorten(String file) {
     String workingDirectory = Path.of("").toAbsolutePath() + "/";
     return file.startsWith(workingDirectory) ? file.substring(workingDirectory.length()) : file;
   }

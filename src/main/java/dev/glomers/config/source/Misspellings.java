@@ -101,22 +101,30 @@ public final class Misspellings {
     return warnings;
   }
 
-  /** Returns a warning for each line of a file that only resembles a setting. */
+  /**
+   * Returns a warning for each line of a file that only resembles a setting, or that only seems to
+   * continue on the next line.
+   */
   List<String> checkLines(ConfigFile file) {
     // Converts a name to the form in which the file's configuration source compares keys.
     UnaryOperator<String> toKey =
         file.isEnvFile() ? Misspellings::toVariableName : UnaryOperator.identity();
     String correctStart = toKey.apply(PREFIX + ".");
     List<String> warnings = new ArrayList<>();
-    List<String> lines = file.text().lines().map(String::strip).toList();
+    List<String> lines = file.text().lines().toList();
     for (int index = 0; index < lines.size(); index++) {
-      String line = lines.get(index);
-      boolean isCommentOrContinuation =
-          line.startsWith("#")
-              || line.startsWith("!")
-              || (index > 0 && lines.get(index - 1).endsWith("\\"));
+      String line = lines.get(index).strip();
+      if (line.startsWith("#") || line.startsWith("!")) {
+        continue;
+      }
+      if (endsWithSingleBackslash(line) && !lines.get(index).endsWith("\\")) {
+        warnings.add(
+            "%s, line %d does not continue on the next line: remove the blank after its backslash"
+                .formatted(file.name(), index + 1));
+      }
+      boolean isContinuation = index > 0 && endsWithSingleBackslash(lines.get(index - 1).strip());
       String key = keyOf(line);
-      if (isCommentOrContinuation || toKey.apply(key).startsWith(correctStart)) {
+      if (isContinuation || toKey.apply(key).startsWith(correctStart)) {
         continue;
       }
       Optional<String> intendedKey = intendedProperty(key).map(toKey);
@@ -127,6 +135,11 @@ public final class Misspellings {
       }
     }
     return warnings;
+  }
+
+  /** Two backslashes stand for one backslash in the value, and do not continue the line. */
+  private static boolean endsWithSingleBackslash(String line) {
+    return line.endsWith("\\") && !line.endsWith("\\\\");
   }
 
   /** Returns the text before the value of a line, without a prefix such as {@code %dev.}. */

@@ -87,8 +87,14 @@ public final class Tuning {
     return new MapBackedConfigSource(name, values, ordinal) {};
   }
 
-  private static List<String> listedIn(ConfigSource profileFile) {
+  /** Returns the names that a profile's file lists in {@code tuned-properties}. */
+  public static List<String> listedIn(ConfigSource profileFile) {
     String list = profileFile.getValue(LIST);
-    return list == null ? List.of() : List.of(list.replace(" ", "").split(","));
+    if (list == null) {
+      return List.of();
+    }
+    List<String> names = new ArrayList<>(List.of(list.replace(" ", "").split(",")));
+    names.remove("");
+    return names;
   }
 }

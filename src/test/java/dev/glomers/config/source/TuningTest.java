@@ -1,14 +1,20 @@
 package dev.glomers.config.source;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.spec.MissingTuning;
 import dev.glomers.spec.UnusedSettings;
 import dev.glomers.support.installation.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +89,43 @@ class TuningTest {
     assertThat(valueOf("3d", INTERVAL)).isEqualTo("2ms");
   }
 
+  @ParameterizedTest
+  @CsvSource({"3b-broadcast, 3", "3d-broadcast, 1", "3e-broadcast, 3", "5b-kafka, 5", "lin-kv, 3"})
+  void copyUnderANewNameIsToldTheLinesThatRestoreItsTuning(String original, int tunedCount)
+      throws IOException {
+    prepend(
+        "config/" + FileNames.of("8-mine"),
+        Files.readString(Path.of("config", FileNames.of(original))));
+    List<String> warnings = warnings("8");
+    assertThat(warnings).hasSize(tunedCount).allMatch(warning -> warning.endsWith(original));
+
+    for (String warning : warnings) {
+      prepend(SHARED, warning.replaceAll(".* add (\\S+) to .*", "$1"));
+    }
+
+    assertThat(warnings("8")).isEmpty();
+    assertThat(parts().get("8-mine").overridden()).isEqualTo(parts().get(original).overridden());
+  }
+
+  @Test
+  void blanksAtTheEndsOfLinesChangeNoPart() throws IOException {
+    Map<String, Map<String, String>> before = settingsByPart();
+    for (String name : FileNames.list(root.resolve("config"))) {
+      Path file = root.resolve("config").resolve(name);
+      Files.writeString(file, Files.readString(file).replace("\n", "  \n"));
+    }
+    assertThat(settingsByPart()).isEqualTo(before);
+  }
+
+  @Test
+  void blankAfterABackslashIsNamed() {
+    ConfigFile file = new ConfigFile("mine", "a=1,\\\n  2,\\ \n  3\nb=C:\\\\ \n# c \\ \n");
+    assertThat(new Misspellings(Set::of).checkLines(file))
+        .singleElement()
+        .asString()
+        .contains("mine, line 2", "blank after its backslash");
+  }
+
   @Test
   void childProfileInheritsTheTuning() throws IOException {
     prepend(SHARED, "%child.quarkus.config.profile.parent=3d-broadcast");
@@ -97,6 +140,10 @@ class TuningTest {
     assertThat(valueOf("3e", INTERVAL)).isEqualTo("0s");
   }
 
+  private Map<String, Map<String, String>> settingsByPart() {
+    return parts().matching("all").stream().collect(toMap(Part::name, Part::overridden));
+  }
+
   private void setIntervalOf3d(String interval) throws IOException {
     Path file = root.resolve(SHARED);
     Files.writeString(file, Files.readString(file).replace("=335ms", "=" + interval));
@@ -107,7 +154,10 @@ class TuningTest {
   }
 
   private List<String> warnings(String part) {
-    return new UnusedSettings(parts()).warnings(parts().matching(part));
+    List<Part> selected = parts().matching(part);
+    List<String> warnings = new ArrayList<>(new UnusedSettings(parts()).warnings(selected));
+    selected.forEach(each -> warnings.addAll(new MissingTuning(parts()).warnings(each)));
+    return warnings;
   }
 
   private Parts parts() {
