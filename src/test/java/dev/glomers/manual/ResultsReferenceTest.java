@@ -13,6 +13,8 @@ import dev.glomers.session.course.Lesson;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -42,15 +44,12 @@ class ResultsReferenceTest {
     new GeneratedSection("results.md", "simulated results").assertIsUpToDate(table.toString());
   }
 
-  /** The class {@code Course} reads this table. */
+  /** The class {@code Course} reads this table, so that {@code check} can show a comparison. */
   @Test
-  void courseShowsTheFiguresOfTheTextbookSolutions() throws IOException {
+  void courseHasTheFiguresOfTheTextbookSolutions() throws IOException {
     StringBuilder table =
         new StringBuilder(
-            """
-            | Part | Messages per operation | Median latency (ms) | Maximum latency (ms) |
-            | --- | --: | --: | --: |
-            """);
+            "part\tmessages per operation\tmedian latency (ms)\tmaximum latency (ms)\n");
     for (Lesson lesson : Course.lessons()) {
       Part part = Parts.find().get(lesson.number());
       OfficialTest test = OfficialRun.withUsualStartup(part.tests().get(0));
@@ -59,7 +58,7 @@ class ResultsReferenceTest {
               .run(OfficialRun.worstSeedOf(test))
               .measured();
       table.append(
-          "| %s | %s | %.0f | %.0f |\n"
+          "%s\t%s\t%.0f\t%.0f\n"
               .formatted(
                   part.name(),
                   figures.format(Figure.MSGS_PER_OP),
@@ -67,7 +66,11 @@ class ResultsReferenceTest {
                   figures.find(Figure.LATENCY_MAX).orElseThrow()));
     }
 
-    new GeneratedSection("course.md", "textbook figures").assertIsUpToDate(table.toString());
+    Path file = Path.of("src/workbench/resources/dev/glomers/course/textbook-figures.tsv");
+    if (Boolean.getBoolean(GeneratedSection.UPDATE_PROPERTY)) {
+      Files.writeString(file, table);
+    }
+    assertThat(file).hasContent(table.toString());
   }
 
   private static String row(Part part, Figures tuned) {

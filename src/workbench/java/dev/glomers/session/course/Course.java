@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 public final class Course {
   private static final String OVERVIEW = "course.md";
 
+  /** A test generates this table from the official run that {@code check} reports for each part. */
+  private static final String TEXTBOOK_FIGURES = "/dev/glomers/course/textbook-figures.tsv";
+
   /** Matches the overview's link to a walkthrough, in the table of contents. */
   private static final Pattern WALKTHROUGH =
       Pattern.compile("(?m)^\\| \\[\\d\\. .*?]\\((course/[\\w-]+\\.md)\\)");
@@ -70,6 +73,7 @@ public final class Course {
 
   private static List<Lesson> readLessons() {
     String overview = readPage(OVERVIEW);
+    String figures = TextResources.read(TEXTBOOK_FIGURES);
     List<Lesson> lessons = new ArrayList<>();
     for (MatchResult link : WALKTHROUGH.matcher(overview).results().toList()) {
       String page = readPage(link.group(1));
@@ -83,7 +87,7 @@ public final class Course {
                 hintsOf(number, page, /* isForBeans= */ false),
                 hintsOf(number, page, /* isForBeans= */ true),
                 "src/docs/" + link.group(1),
-                textbookFiguresOf(number, overview)));
+                textbookFiguresOf(number, figures)));
       }
     }
     return List.copyOf(lessons);
@@ -99,11 +103,9 @@ public final class Course {
         .toList();
   }
 
-  /** Reads a row of the overview's table of figures, which a test generates. */
-  private static Figures textbookFiguresOf(String number, String overview) {
+  private static Figures textbookFiguresOf(String number, String table) {
     Matcher row =
-        Pattern.compile("(?m)^\\| " + number + "-\\S+" + " \\| ([\\d.]+)".repeat(3))
-            .matcher(overview);
+        Pattern.compile("(?m)^" + number + "-\\S+" + "\t([\\d.]+)".repeat(3)).matcher(table);
     if (!row.find()) {
       return Figures.NONE;
     }
