@@ -10,7 +10,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     env:
-      # One job tests Go's first implementation of encoding/json, which is no longer the default.
+      # The jobs with JDK 25 test Go's first implementation of encoding/json, which is no longer the default.
       GOEXPERIMENT: ${{ matrix.java == 25 && 'nojsonv2' || '' }}
     strategy:
       fail-fast: false

@@ -34,7 +34,7 @@ public final class JvmSettings {
    * Points the system property {@code user.dir} at a directory without a {@code .env} file. {@code
    * ConfigFiles} reads that file, so Quarkus must not read it too. Call this method after the files
    * have been read: the JDK has then cached the original directory for resolving relative paths.
-   * The configuration keeps the original too, because {@code Parts.sourcesOf} supplies it.
+   * The configuration keeps the original too, because {@code PartSources.sourcesOf} supplies it.
    */
   public static void hideEnvFileFromQuarkus(StartMode mode) {
     if (mode.isPackaged()) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that test solutions, such as {@code check} and {@code simulate}. They are in {@code
- * src/workbench}, of which this interface is all that {@code src/main} knows.
+ * src/workbench}, and {@code src/main} calls them only through this interface.
  */
 public interface Workbench {
   /** Finds the workbench on the class path, which loads its first class. */

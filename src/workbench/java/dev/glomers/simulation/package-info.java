@@ -17,14 +17,15 @@
  *   <li><b>The nodes of both:</b> a {@link dev.glomers.simulation.NodeFactory} creates a challenge
  *       from its {@code Collaborators}, and a {@link dev.glomers.simulation.Wiring} does so by the
  *       rules of CDI.
- *   <li><b>Package-private:</b> {@code Execution} drives one run, in which {@code
- *       InterventionRunner} applies the interventions. {@code SimulatedPlatform} creates the nodes
- *       in this JVM, and {@code Caveats} limits the verdict if they use real time or threads.
+ *   <li><b>Package-private:</b> {@code Execution} drives one run, in which {@code Startup} launches
+ *       the nodes and {@code InterventionRunner} applies the interventions. {@code
+ *       SimulatedPlatform} creates the nodes in this JVM, and {@code Caveats} limits the verdict if
+ *       they use real time or threads.
  * </ul>
  *
  * <h2>Deprecated types, which a reader can skip</h2>
  *
- * <p>Programs written against release bb1b943 import six types from this package, so those types
+ * <p>Programs written against the first release import six types from this package, so those types
  * cannot leave it. Each only forwards to its replacement, and {@code PlatformAdapter} lets a
  * simulation run on a deprecated {@code Platform}.
  *

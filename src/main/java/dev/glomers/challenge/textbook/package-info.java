@@ -6,9 +6,10 @@
  * purpose, so that you can read or copy a single file. A class comment states what the step
  * guarantees and where it is weak, and links to the step that fixes the weakness.
  *
- * <p>{@code src/main/README.md} names the class that solves each part. Three further classes are
- * first attempts, which are wrong on purpose: {@link dev.glomers.challenge.textbook.CountingIds},
- * {@link dev.glomers.challenge.textbook.ReadWriteCounter} and {@link
+ * <p>The project's {@code README.md} names the class that solves each part. Three further classes
+ * are first attempts, which are wrong on purpose: {@link
+ * dev.glomers.challenge.textbook.CountingIds}, {@link
+ * dev.glomers.challenge.textbook.ReadWriteCounter} and {@link
  * dev.glomers.challenge.textbook.CasCounter}.
  *
  * <p>The option {@code --solution textbook} selects the step that solves a part, and {@code
