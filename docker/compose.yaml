@@ -1,53 +1,74 @@
-# docker compose -f docker/compose.yaml run --rm glomers maelstrom 3d
-# docker compose -f docker/compose.yaml up serve
-# docker compose -f docker/compose.yaml up -d --build dev
-# docker compose -f docker/compose.yaml exec dev bash
+# In this directory, docker compose up starts only the service maelstrom, as the README shows.
+# Every other service has a profile, so it starts only when a command names it:
+#
+#   docker compose run --rm glomers maelstrom 3d
+#   docker compose up serve
+#   docker compose up -d --build dev
+#   docker compose exec dev bash
+#   docker compose down dev
+#
+# maelstrom, serve and dev all publish port 8080, so stop one before you start another. From the top
+# of the repository, write docker compose -f docker/compose.yaml.
 name: glomers
 services:
-  glomers: &glomers
-    image: glomers
-    # Without this policy, Compose first tries to pull an image of that name from a registry.
+  # A JDK and Maelstrom, with the source mounted. Results stay in store/, and Maven's downloads in a
+  # volume. maelstrom serve and glomers serve show the results at http://localhost:8080.
+  maelstrom: &mounted
+    # With this policy, Compose rebuilds an outdated image, and never asks a registry for the image.
     pull_policy: build
-    build:
+    build: &build
       context: ..
       dockerfile: docker/Dockerfile
-    init: true
-    volumes:
-      - results:/results
-
-  # The list of the stored runs, at http://localhost:8080
-  serve:
-    <<: *glomers
-    command: serve --host 0.0.0.0
-    ports:
-      - 127.0.0.1:8080:8080
-
-  # The same with native nodes
-  native:
-    <<: *glomers
-    image: glomers-native
-    build:
-      context: ..
-      dockerfile: docker/Dockerfile.native
-    profiles:
-      - native
-
-  # A container for development: the source, mounted, and Maelstrom, whose results glomers serve shows at
-  # http://localhost:8080. Results stay in store/, Maven's cache in a volume.
-  dev:
-    image: glomers-dev
-    pull_policy: build
-    build:
-      context: .
-      dockerfile: Dockerfile.dev
+      target: maelstrom
     init: true
     volumes:
       - ..:/opt/glomers
       - home:/home/dev
     ports:
       - 127.0.0.1:8080:8080
+
+  # The same with the tools for the project's own tests
+  dev:
+    <<: *mounted
+    build:
+      <<: *build
+      target: dev
     profiles:
       - dev
+
+  # A built Glomers, whose results stay in a volume
+  glomers: &built
+    image: glomers
+    pull_policy: build
+    build:
+      <<: *build
+      target: glomers
+    init: true
+    volumes:
+      - results:/results
+    profiles:
+      - glomers
+
+  # The list of the runs in that volume, at http://localhost:8080
+  serve:
+    <<: *built
+    # Two services that build the same tag in parallel can fail with "image already exists".
+    image: glomers-serve
+    command: serve --host 0.0.0.0
+    ports:
+      - 127.0.0.1:8080:8080
+    profiles:
+      - serve
+
+  # The same as glomers, with native nodes
+  native:
+    <<: *built
+    image: glomers-native
+    build:
+      <<: *build
+      target: native
+    profiles:
+      - native
 
 volumes:
   home:

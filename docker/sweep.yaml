@@ -1,5 +1,5 @@
-# A sweep on a Kubernetes cluster (1.29 or later), as an Indexed Job: each pod is one shard. Push the image that compose.yaml builds,
-# put its name and your command below, and then:
+# A sweep on a Kubernetes cluster (1.29 or later), as an Indexed Job: each pod is one shard. Push the image from
+# "docker build -t glomers -f docker/Dockerfile .", put its name and your command below, and then:
 #
 #   kubectl create -f docker/sweep.yaml
 #   for pod in $(kubectl get pods -l job-name=sweep -o name); do kubectl logs "$pod" >"${pod#pod/}.jsonl"; done

@@ -10,19 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks that the workflows, the images and the Kubernetes job, which no test can run, fit the
- * program.
- */
+/** Checks that the workflows and the Kubernetes job, which no test can run, fit the program. */
 @ExtendWith(InProcess.class)
 @Isolated("replaces stdout")
 class DeploymentFilesTest {
@@ -48,26 +42,6 @@ class DeploymentFilesTest {
     assertThat(commands(workflow("maelstrom.yml")))
         .contains("glomers maelstrom")
         .doesNotContain("--goals");
-  }
-
-  /** Java takes {@code user.home}, and thus the place of Maven's cache, from /etc/passwd. */
-  @ParameterizedTest
-  @ValueSource(strings = {"docker/Dockerfile", "docker/Dockerfile.native"})
-  void usersOfTheBaseImageHaveTheirHomeInTheVolume(String file) throws IOException {
-    String dockerfile = Files.readString(Path.of(file));
-    assertThat(dockerfile)
-        .containsSubsequence(
-            "ENV HOME=/results", "' /etc/passwd", "USER glomers", "VOLUME /results");
-    Matcher sed = Pattern.compile("RUN sed [^']*'s#(.+)#(.+)#' /etc/passwd").matcher(dockerfile);
-    assertThat(sed.find()).as("the image edits /etc/passwd").isTrue();
-
-    assertThat(
-            List.of(
-                "root:x:0:0:root:/root:/bin/bash",
-                "ubuntu:x:1000:1000:Ubuntu:/home/ubuntu:/bin/bash"))
-        .map(user -> user.replaceFirst(sed.group(1), sed.group(2)))
-        .containsExactly(
-            "root:x:0:0:root:/results:/bin/bash", "ubuntu:x:1000:1000:Ubuntu:/results:/bin/bash");
   }
 
   @Test
