@@ -32,7 +32,7 @@ public final class MissingTuning {
     for (ConfigSource file : filesOf(part.name())) {
       for (String property : Tuning.listedIn(file)) {
         ConfigValue value = part.configuration().getConfigValue(property);
-        if (value.getValue() == null || value.getConfigSourceOrdinal() <= Ordinals.DEFAULTS) {
+        if (value.getValue() == null || value.getConfigSourceOrdinal() < Ordinals.OFFICIAL_TEST) {
           warnings.add(warningOf(part.name(), property));
         }
       }

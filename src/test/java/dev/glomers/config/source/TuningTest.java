@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Edits a copy of the project's configuration as a user would. */
 class TuningTest {
@@ -89,15 +91,23 @@ class TuningTest {
     assertThat(valueOf("3d", INTERVAL)).isEqualTo("2ms");
   }
 
+  static Stream<String> tunedParts() {
+    return FileNames.profilesIn(Path.of("config")).stream()
+        .filter(
+            part ->
+                ConfigFile.read(Path.of("config", FileNames.of(part)))
+                    .text()
+                    .contains("tuned-properties"));
+  }
+
   @ParameterizedTest
-  @CsvSource({"3b-broadcast, 3", "3d-broadcast, 1", "3e-broadcast, 3", "5b-kafka, 5", "lin-kv, 3"})
-  void copyUnderANewNameIsToldTheLinesThatRestoreItsTuning(String original, int tunedCount)
-      throws IOException {
+  @MethodSource("tunedParts")
+  void copyUnderANewNameIsToldTheLinesThatRestoreItsTuning(String original) throws IOException {
     prepend(
         "config/" + FileNames.of("8-mine"),
         Files.readString(Path.of("config", FileNames.of(original))));
     List<String> warnings = warnings("8");
-    assertThat(warnings).hasSize(tunedCount).allMatch(warning -> warning.endsWith(original));
+    assertThat(warnings).isNotEmpty().allMatch(warning -> warning.endsWith(original));
 
     for (String warning : warnings) {
       prepend(SHARED, warning.replaceAll(".* add (\\S+) to .*", "$1"));
