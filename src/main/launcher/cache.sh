@@ -35,10 +35,12 @@ claim_entry() {
 } 2>/dev/null
 
 # Each build has another checksum, so the cache would otherwise grow with every build of a project.
+# A command such as check --watch may still need the jar of an earlier build, which stays for a day.
 remove_earlier_builds() {
   for origin in "$cache_root"/*/origin; do
     if [ "$origin" != "$cache/origin" ] && [ -e "$origin" ] && [ "$(cat "$origin")" = "$app" ]; then
-      rm -rf "${origin%/*}"
+      rm -f "${origin%/*}"/*/glomers.jdk "${origin%/*}"/*/glomers.jsa
+      [ -z "$(find "$origin" -mtime +0)" ] || rm -rf "${origin%/*}"
     fi
   done
 }

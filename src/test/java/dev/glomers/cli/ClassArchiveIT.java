@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
@@ -92,15 +94,20 @@ class ClassArchiveIT extends LauncherFixture {
 
   @Test
   @Tag("long")
-  void cacheKeepsOnlyTheLatestBuildOfAProject() throws Exception {
+  void cacheKeepsTheJarOfAnEarlierBuildOnlyForADay() throws Exception {
     Path cache = useFakeJdkAndCache("cache");
     Path target = copyBuild("my clone");
+    Path jar = target.resolve("quarkus-app/quarkus-run.jar");
     finishBuild(target);
+    Files.setLastModifiedTime(filesNamed("origin", cache).get(0), FileTime.fromMillis(0));
 
-    Files.writeString(target.resolve("quarkus-app/quarkus-run.jar"), "another build");
-    finishBuild(target);
+    for (String content : List.of("the second build", "the third build")) {
+      Files.writeString(jar, content);
+      finishBuild(target);
+    }
 
-    assertThat(cache.resolve("glomers").toFile().list()).hasSize(1);
+    assertThat(filesNamed("quarkus-run.jar", cache)).hasSize(2);
+    assertThat(filesNamed("glomers.jsa", cache)).hasSize(1);
   }
 
   @Test
@@ -135,6 +142,12 @@ class ClassArchiveIT extends LauncherFixture {
     Result result = new Shell(target, variables).run("", "sh", "quarkus-app/launcher/launchers.sh");
     assertThat(result.status()).as(result.err()).isZero();
     return result.out() + result.err();
+  }
+
+  private static List<Path> filesNamed(String name, Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.filter(file -> file.endsWith(name)).toList();
+    }
   }
 
   private Result runParts(Path target) throws Exception {
