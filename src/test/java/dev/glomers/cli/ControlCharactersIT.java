@@ -44,14 +44,14 @@ class ControlCharactersIT {
   }
 
   @Test
-  void controlCharactersInANodesErrorReplyAndStderrAreEscaped() throws Exception {
+  void sequenceIsEscapedInANodesErrorReplyAndRemovedFromItsStderr() throws Exception {
     String test = "test -w echo --node-count 1 --time-limit 1 --shrink 0s --log-stderr --bin";
     List<String> arguments = new ArrayList<>(List.of(test.split(" ")));
     arguments.addAll(List.of(EchoProgram.program().toString(), "--"));
     arguments.addAll(EchoProgram.arguments(Behavior.WRITES_ESCAPE_SEQUENCES));
     Result result = glomers(Map.of(), "", arguments);
     assertThat(result.out()).contains("error " + CLEAR).doesNotContain(ESC);
-    assertThat(result.err()).contains("log " + CLEAR).doesNotContain(ESC);
+    assertThat(result.err()).contains("log \\u0007").doesNotContain(ESC, CLEAR);
   }
 
   @Test

@@ -21,7 +21,7 @@ class BuildToolTest {
 
   @Test
   void toolGetsNoInputAndItsColorsAreRemoved() throws Exception {
-    assertThat(BuildTool.run(shell("cat; printf '\\033[31merror' >&2; exit 3"), ""))
+    assertThat(BuildTool.run(shell("cat; printf '\\033[K\\033[31merror' >&2; exit 3"), ""))
         .isEqualTo(new BuildTool.Result(false, "", "error"));
   }
 

@@ -5,6 +5,7 @@ import dev.glomers.guest.StderrBuffer;
 import dev.glomers.guest.StderrErrors;
 import dev.glomers.guest.process.ProcessLanguage.ThreadDumpParser;
 import dev.glomers.simulation.network.ThreadDump;
+import dev.glomers.support.text.EscapeSequences;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,12 +44,13 @@ final class StderrReader {
         .readToEnd(
             pipe,
             line -> {
+              String text = EscapeSequences.removeFrom(line.text());
               ThreadDumpParser parser = dumpParser;
-              if (parser == null || !parser.accept(line.text())) {
-                log.accept(line.text());
-                buffer.add(line.text());
+              if (parser == null || !parser.accept(text)) {
+                log.accept(text);
+                buffer.add(text);
                 errors
-                    .accept(line.text())
+                    .accept(text)
                     .filter(error -> ++errorCount <= MAX_REPORTED_ERRORS)
                     .ifPresent(onError);
               }

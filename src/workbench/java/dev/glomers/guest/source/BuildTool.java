@@ -6,6 +6,7 @@ import dev.glomers.guest.UserEnvironment;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.EscapeSequences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,6 @@ import java.nio.file.Path;
  * itself keeps its daemons, such as Gradle's, because they make the next build faster.
  */
 public final class BuildTool {
-  /** A tool may color its output even in a file. */
-  private static final String COLOR_CODE = "\\e\\[[\\d;]*m";
-
   /** A process that a signal has ended has a higher status, such as 130 after Ctrl-C. */
   private static final int MAX_OWN_EXIT_STATUS = 128;
 
@@ -67,6 +65,6 @@ public final class BuildTool {
   }
 
   private static String read(Path output) throws IOException {
-    return new String(Files.readAllBytes(output), UTF_8).replaceAll(COLOR_CODE, "");
+    return EscapeSequences.removeFrom(new String(Files.readAllBytes(output), UTF_8));
   }
 }

@@ -12,6 +12,7 @@ import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.World;
+import dev.glomers.support.text.EscapeSequences;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -168,9 +169,10 @@ final class WasmNode extends ProgramNode {
   }
 
   private void onStderrLine(LineSplitter.Line line) {
-    guest.stderrBuffer.add(line.text());
-    guest.errors.accept(line.text()).ifPresent(this::traceError);
-    world.trace().logged(nowNanos(), id(), id() + ": " + line.text());
+    String text = EscapeSequences.removeFrom(line.text());
+    guest.stderrBuffer.add(text);
+    guest.errors.accept(text).ifPresent(this::traceError);
+    world.trace().logged(nowNanos(), id(), id() + ": " + text);
   }
 
   private void reportExit(int status) {

@@ -1,6 +1,7 @@
 package dev.glomers.session.maelstrom;
 
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.text.EscapeSequences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class MaelstromRun {
 
   private void readLog() {
     try (var output = process.inputReader()) {
-      output.lines().forEach(log::add);
+      output.lines().map(EscapeSequences::removeFrom).forEach(log::add);
     } catch (UncheckedIOException | IOException e) {
       // Killing the process closes its output, and then there is nothing left to read.
     }
