@@ -36,6 +36,7 @@ class FactsTest {
           ALL_GOSSIP_TO_ONE_NODE          | VALUE_NOT_SENT
           KV_FOLLOWER_READS_LOCALLY       | VALUE_LATE
           DISCARDS_GOSSIP                 | VALUE_RECEIVED
+          SENDS_ONE_VALUE_AT_A_TIME       | BACKLOG VALUE_LATE
           GOSSIPS_BACK_AND_FORTH          | TRAFFIC
           # The node that a listing is forwarded to has received the commit.
           OWNED_LOG_RENAMES_COMMIT_FIELD  | VALUE_RECEIVED
@@ -47,6 +48,10 @@ class FactsTest {
           COUNTER_RETURNS_LAST_KEY        | ''
           # The message is in the store, so no node had to send it.
           COUNTED_LOG_POLL_TRUSTS_OWN_END | ''
+          # The counter that the poll reads has the same number as the missing message.
+          COUNTED_LOG_POLL_STOPS_EARLY    | ''
+          # A message in the log that the node reads has the same number as the committed offset.
+          STORED_LOG_LISTS_THE_LOG        | ''
           # A leader rightly refuses a forwarded cas whose precondition does not hold.
           RAFT_FOLLOWER_DROPS_REPLIES     | UNANSWERED
           # The offsets are in the wrong order, but none is missing.

@@ -48,6 +48,7 @@ class HintsTest {
           GOSSIPS_ONCE                    | retry until
           COUNTER_SENDS_DELTAS_ONCE       | retry until
           WAITS_FOR_PEER_WITHOUT_TIMEOUT  | must not depend
+          SENDS_ONE_VALUE_AT_A_TIME       | catch up
           ALL_GOSSIP_TO_ONE_NODE          | what to send
           DISCARDS_GOSSIP                 | after it arrives
           GO_HANDLER_KEEPS_ITS_LOCK       | without Unlock

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.ScriptedBug;
 import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
 import dev.glomers.explanation.fact.Fact;
+import dev.glomers.part.OfficialTest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,11 @@ class LookalikeFactsTest {
           'id':'9fVe-V'              | false
           'version':'1.V'            | false
           'sequence':V,'messages':[] | false
+          'value':V                  | true
+          'size':V                   | false
+          'clock':[V,V,V]            | false
+          'counts':{'n0':V}          | false
+          'ranges':[[V,V]]           | false
           """)
   void onlyDataCountsAsAReceivedValue(String fields, boolean isReceived) {
     Consumer<ClientRequest> handler =
@@ -121,6 +129,91 @@ class LookalikeFactsTest {
     assertThat(explanation.factKinds().contains(Fact.Kind.VALUE_RECEIVED))
         .as("%s", explanation)
         .isEqualTo(isReceived);
+  }
+
+  /** Every add retries until it succeeds, but the reads are wrong. */
+  @Test
+  void casThatIsRetriedIsNotBlamedOnTheReplyToAnotherRequest() {
+    Bug bug =
+        new ScriptedBug(
+            "g-counter",
+            2,
+            request -> {
+              if (request.type().equals("add")) {
+                addWithRetries(request);
+              } else {
+                replyWithZero(request);
+              }
+            });
+
+    assertThat(explainWithManyClients(bug).factKinds())
+        .doesNotContain(Fact.Kind.REFUSAL_NOT_RETRIED);
+  }
+
+  private static void addWithRetries(ClientRequest add) {
+    add.rpc(
+        "lin-kv",
+        "'type':'read','key':'sum'",
+        read -> {
+          int sum = read.path("value").asInt();
+          add.rpc(
+              "lin-kv",
+              "'type':'cas','key':'sum','create_if_not_exists':true,'from':%d,'to':%d"
+                  .formatted(sum, sum + add.field("delta").asInt()),
+              cas -> {
+                if (cas.has("code")) {
+                  addWithRetries(add);
+                } else {
+                  add.acknowledge("");
+                }
+              });
+        });
+  }
+
+  /** Each add starts a loop that asks the store for a missing key. The reads fail on their own. */
+  @Test
+  void errorOfBackgroundWorkIsNotPassedOn() {
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("add")) {
+            request.acknowledge("");
+            readForever(request);
+          } else {
+            request.after(600, () -> request.reply("'type':'error','code':20"));
+          }
+        };
+
+    assertThat(new ScriptedBug("g-counter", 1, handler).explain(1).factKinds())
+        .doesNotContain(Fact.Kind.ERROR_PASSED_ON);
+  }
+
+  private static void readForever(ClientRequest add) {
+    add.rpc("lin-kv", "'type':'read','key':'k'", error -> add.after(500, () -> readForever(add)));
+  }
+
+  /** The nodes share their values by other means than plain numbers, and lose the first value. */
+  @Test
+  void nothingIsSaidAboutMessagesIfValuesAreEncoded() {
+    List<Integer> values = new ArrayList<>();
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("broadcast")) {
+            values.add(request.field("message").asInt());
+            request.sendToPeers(
+                "'type':'gossip','bitmap':'%s'".formatted("x".repeat(values.size())));
+            request.acknowledge("");
+          } else {
+            List<Integer> known = values.stream().filter(value -> value != 0).toList();
+            request.acknowledge(",'messages':" + (request.nodeId().equals("n0") ? values : known));
+          }
+        };
+
+    assertThat(new ScriptedBug("broadcast", 5, handler).explain(1).facts()).isEmpty();
+  }
+
+  private static Explanation explainWithManyClients(Bug bug) {
+    OfficialTest test = bug.test().but().concurrency("4n").rate(100).latency(10).build();
+    return ExplainedRun.checked(bug.simulation(test), 1, bug.limits()).explanation().orElseThrow();
   }
 
   @Test

@@ -90,6 +90,44 @@ class SliceTest {
   }
 
   @Test
+  void valueThatWasNeverSentShowsThePartitionOfItsTime() throws IOException {
+    Bug bug = BroadcastBug.FAILED_BATCH_REPLACES_PENDING;
+
+    String rows =
+        new Exposures("explanations")
+            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+
+    assertThat(rows).containsSubsequence("partition: ", "DROPPED", "read_ok");
+  }
+
+  /** A poll reads the same other key whichever keys it is asked for, and returns nothing. */
+  @Test
+  void pollShowsNoRequestForAnotherKey() {
+    Consumer<ClientRequest> handler =
+        request -> {
+          switch (request.type()) {
+            case "send" ->
+                request.rpc(
+                    "lin-kv",
+                    "'type':'write','value':0,'key':'log-%s'"
+                        .formatted(request.field("key").asText()),
+                    written -> request.acknowledge(",'offset':" + request.field("msg")));
+            case "poll" ->
+                request.rpc(
+                    "lin-kv",
+                    "'type':'read','key':'log-999'",
+                    read -> request.acknowledge(",'msgs':{}"));
+            case "commit_offsets" -> request.acknowledge("");
+            default -> request.acknowledge(",'offsets':{}");
+          }
+        };
+
+    assertThat(rowsOf(new ScriptedBug("kafka", 1, handler).explain(1)))
+        .contains("poll_ok")
+        .doesNotContain("log-999");
+  }
+
+  @Test
   void duplicateShowsBothCopiesOfTheForwardedRequest() throws IOException {
     Bug bug = LogBug.OWNED_LOG_FORWARDS_TWICE;
 

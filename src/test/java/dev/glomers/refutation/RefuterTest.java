@@ -137,6 +137,7 @@ class RefuterTest {
           Between the add and the read, no message between servers contained 3.
           n1 replied with error 20 after it had received an error with that code from seq-kv.
           n1 had received 3 from n0 before it replied to the read without it.
+          n1 was still catching up: its read_ok has 3, which no message had brought to it before 3.000 s.
           This read_ok of n1 has no in_reply_to.
           Of 8 messages between servers, 3 had the type gossip.
           While c2 waited for its reply, other servers sent 2 errors to n1.
@@ -161,6 +162,7 @@ class RefuterTest {
           "id":"n7-0","messages":[] | false
           "seen":{"n0":true}        | false
           "load":0.5                | false
+          "size":0                  | false
           """)
   void digitsOfAnIdentifierAreNoReceivedValue(String fields, boolean isTrue) {
     String events =
@@ -228,6 +230,54 @@ class RefuterTest {
 
          1.000 s  n1 → n0 send_ok offset=1 (1)
          2.000 s  n0 → c2 poll_ok msgs={}
+
+        """;
+
+    assertThat(refute(output + fact, events)).containsExactly("false fact: " + fact);
+  }
+
+  @Test
+  void sizeInAStoreIsNoReceivedValue() {
+    String events =
+        """
+        1 delivered c2 n0 {"type":"poll","msg_id":1}
+        1 delivered n0 lin-kv {"type":"read","msg_id":1,"key":"size/7"}
+        1 delivered lin-kv n0 {"type":"read_ok","in_reply_to":1,"value":1}
+        2 delivered n0 c2 {"type":"poll_ok","in_reply_to":1,"msgs":{}}
+        """;
+    String fact =
+        "(1) n0 had received 1 with key 7 from lin-kv before it replied to the poll without it.";
+    String output =
+        """
+        lost: a value is missing
+
+         1.000 s  lin-kv → n0 read_ok value=1 (1)
+         2.000 s  n0 → c2 poll_ok msgs={}
+
+        """;
+
+    assertThat(refute(output + fact, events)).containsExactly("false fact: " + fact);
+  }
+
+  @Test
+  void refusalThatAnotherRequestRetriesIsNotIgnored() {
+    String events =
+        """
+        1 delivered c1 n0 {"type":"add","msg_id":1,"delta":1}
+        1 delivered c2 n0 {"type":"add","msg_id":1,"delta":2}
+        1 delivered n0 seq-kv {"type":"cas","msg_id":1,"key":"sum","from":0,"to":2}
+        1 delivered seq-kv n0 {"type":"error","in_reply_to":1,"code":22,"text":"no"}
+        2 delivered n0 c1 {"type":"add_ok","in_reply_to":1}
+        3 delivered n0 seq-kv {"type":"cas","msg_id":2,"key":"sum","from":1,"to":3}
+        """;
+    String fact =
+        "(1) seq-kv refused a cas of n0, and n0 did not write that key again before the add_ok at 2.000 s.";
+    String output =
+        """
+        lost-add: the sum is wrong
+
+         1.000 s  seq-kv → n0 error 22 no (1)
+         2.000 s  n0 → c1 add_ok
 
         """;
 

@@ -153,11 +153,16 @@ final class FactHints {
               shows(Symptom.LOSS, Symptom.OMISSION, Symptom.COLLISION),
               "Build the new value from the value that the key holds.");
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
+      case BACKLOG ->
+          when(
+              shows(Symptom.LOSS),
+              "The nodes must catch up before the final reads. Send a peer all that it lacks at"
+                  + " once, and keep the pauses between retries short.");
       case VALUE_DROPPED -> when(shows(Symptom.LOSS), RETRY);
       case DROPPED_FOR_GOOD ->
           shows(Symptom.FAILED_CALL)
               ? when(
-                  mayBeAwaited(cited(fact)),
+                  cited(fact).exchange().get(0).isRequest(),
                   "A message can be lost at any time, so the reply to a client must not depend on"
                       + " one attempt to reach a peer.")
               : when(shows(Symptom.LOSS) && !hasSuccessor(cited(fact)), RETRY);
@@ -217,17 +222,6 @@ final class FactHints {
 
   private static boolean isCasConflict(RecordedMessage reply) {
     return isFromStore(reply) && reply.isError(ErrorCode.PRECONDITION_FAILED);
-  }
-
-  /**
-   * Returns whether a message is part of an RPC, and is not known to serve another call than the
-   * failing one.
-   */
-  private boolean mayBeAwaited(RecordedMessage message) {
-    RecordedMessage request = message.request().orElse(message);
-    return request.isRequest()
-        && (!focus.run().hasOrigins()
-            || focus.run().causesOf(request).contains(focus.failingCall().orElseThrow().request()));
   }
 
   /**

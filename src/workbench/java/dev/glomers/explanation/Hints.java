@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.ValuePath;
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import dev.glomers.workload.AnomalyKind;
@@ -10,6 +11,7 @@ import dev.glomers.workload.Gravity;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Chooses the one hint of an explanation. A hint says what usually helps; the run does not prove
@@ -38,7 +40,7 @@ final class Hints {
       Focus focus, ValuePath path, AnomalyKind kind, List<Fact> facts, Waits waits) {
     List<Fact.Kind> factKinds = facts.stream().map(Fact::kind).toList();
     return forWaits(focus, factKinds, waits)
-        .or(() -> forMissingHandler(focus, factKinds))
+        .or(() -> forMissingHandler(focus))
         .or(() -> ProtocolHints.choose(focus))
         .or(() -> kind.gravity() == Gravity.BROKEN_PROTOCOL ? kind.hint() : Optional.empty())
         .or(() -> new FactHints(focus, path).choose(facts))
@@ -46,16 +48,17 @@ final class Hints {
         .orElse("");
   }
 
-  private static Optional<String> forMissingHandler(Focus focus, List<Fact.Kind> facts) {
-    // An error that the node has only passed on is about another request than the client's.
-    if (facts.contains(Fact.Kind.ERROR_PASSED_ON)) {
-      return Optional.empty();
-    }
+  private static Optional<String> forMissingHandler(Focus focus) {
+    Predicate<RecordedMessage> isNotSupported = reply -> reply.isError(ErrorCode.NOT_SUPPORTED);
     return focus
         .failingCall()
+        .filter(call -> call.reply().filter(isNotSupported).isPresent())
+        // An error that the node has only passed on is about another request than the client's.
         .filter(
             call ->
-                call.reply().filter(reply -> reply.isError(ErrorCode.NOT_SUPPORTED)).isPresent())
+                focus.messagesDuring(call).stream()
+                    .filter(call::endsAfterArrivalOf)
+                    .noneMatch(isNotSupported))
         .map(call -> "Write the handler of " + call.type() + ".");
   }
 

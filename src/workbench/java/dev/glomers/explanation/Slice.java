@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * Which write may have spoiled a sum?           offerExampleOfWrite
  * Who used the damaged key of a store?          StoreWork.accessesToDamagedKey
  * Who wrote the value, and where did it go?     offerHistoryOfValue
+ * What became of a value that was never sent?   offerNearestDrop
  * Why was each of these messages sent?          offerCauses
  * What had peers told the node that failed?     offerInputs
  * What did the nodes do for these requests?     offerEffects
@@ -52,6 +54,9 @@ final class Slice {
 
   /** The most direct causes of a message that are shown, besides the request that began them. */
   private static final int MAX_CAUSES = 2;
+
+  /** Nodes seldom wait longer than this for a reply, so they have dealt with any earlier drop. */
+  private static final long MAX_NANOS_FROM_DROP = 5_000_000_000L;
 
   /**
    * The messages of one shape differ only in their payloads, or in a receiver that no client has
@@ -101,6 +106,9 @@ final class Slice {
       cited.forEach(slice::offerCauses);
     }
     slice.offerHistoryOfValue(path);
+    if (facts.stream().anyMatch(fact -> fact.kind() == Fact.Kind.VALUE_NOT_SENT)) {
+      slice.offerNearestDrop(path);
+    }
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     // Other work of the nodes would only distract from the messages between servers that a fact
     // cites.
@@ -134,7 +142,10 @@ final class Slice {
     }
   }
 
-  /** Adds some messages that belong together, if all fit and the first is not a mere repetition. */
+  /**
+   * Adds some messages that belong together, if all fit, the first is not a mere repetition, and
+   * they are not about another key.
+   */
   private void offer(List<RecordedMessage> messages) {
     List<RecordedMessage> added =
         messages.stream().filter(message -> !selected.contains(message)).toList();
@@ -142,7 +153,7 @@ final class Slice {
         !added.isEmpty()
             && added.get(0).isBetweenServers()
             && countsByShape.getOrDefault(shapeOf(added.get(0)), 0) >= MAX_REPETITIONS;
-    if (!isRepetition) {
+    if (!isRepetition && added.stream().noneMatch(focus::isAboutAnotherKey)) {
       addIfRoom(added);
     }
   }
@@ -159,6 +170,30 @@ final class Slice {
         .filter(Call::hasPayload)
         .forEach(call -> offer(call.request().exchange()));
     path.hops().forEach(hop -> offer(List.of(hop)));
+  }
+
+  /**
+   * Offers the dropped message that a node with the value sent closest to the time at which it got
+   * the value, to a node without the value. The code that handles a timeout often loses other data
+   * too, and the message brings its partition into the rows.
+   */
+  private void offerNearestDrop(ValuePath path) {
+    Map<String, Long> receiptNanosByNode = new HashMap<>();
+    Stream.concat(path.source().map(Call::request).stream(), path.carriers().stream())
+        .filter(RecordedMessage::hasArrived)
+        .forEach(
+            carrier -> receiptNanosByNode.merge(carrier.dest(), carrier.arrivedNanos(), Math::min));
+    ToLongFunction<RecordedMessage> distance =
+        drop -> Math.abs(drop.sentNanos() - receiptNanosByNode.getOrDefault(drop.src(), 0L));
+    String failingNode = focus.failingNode().orElseThrow();
+    focus.serverMessages().stream()
+        .filter(message -> message.wasDropped() && receiptNanosByNode.containsKey(message.src()))
+        .filter(drop -> !receiptNanosByNode.containsKey(drop.dest()))
+        .filter(drop -> distance.applyAsLong(drop) <= MAX_NANOS_FROM_DROP)
+        .min(
+            Comparator.comparing((RecordedMessage drop) -> !drop.dest().equals(failingNode))
+                .thenComparingLong(distance))
+        .ifPresent(drop -> addIfRoom(List.of(drop)));
   }
 
   /**

@@ -56,8 +56,11 @@ public record Fact(
     /** A write or a cas replaced a value with one that holds less. */
     LOSSY_WRITE,
 
-    /** A node's error reply has the same code as an error that it had just received. */
+    /** A node's error reply has the same code as the error that it got for that request. */
     ERROR_PASSED_ON,
+
+    /** Values were still reaching the failing node when its time to recover ran out. */
+    BACKLOG,
 
     /** The network dropped every message that had the value for the failing node. */
     VALUE_DROPPED,

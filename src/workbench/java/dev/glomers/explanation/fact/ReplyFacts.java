@@ -148,6 +148,7 @@ final class ReplyFacts {
     return focus.messagesDuring(failing).stream()
         .filter(message -> message.isError() && failing.endsAfterArrivalOf(message))
         .filter(error -> error.body().get("code").toString().equals(code))
+        .filter(error -> focus.attribution().belongsTo(error, failing))
         .reduce((earlier, later) -> later)
         .map(
             error ->

@@ -47,7 +47,7 @@ final class StoreFacts {
     List<StoreCall> all = StoreCall.among(focus.serverMessages());
     Set<String> locations = new HashSet<>();
     for (StoreCall call : all) {
-      if (!locations.contains(call.location()) && isNamedByKey(call)) {
+      if (!locations.contains(call.location()) && focus.subject().isAddressedBy(call.request())) {
         locations.add(call.location());
       }
     }
@@ -68,10 +68,6 @@ final class StoreFacts {
         locationsOfFocus.add(call.location());
       }
     }
-  }
-
-  private boolean isNamedByKey(StoreCall call) {
-    return focus.subject().hasKeyInName(call.access().key().toString());
   }
 
   Stream<Fact> findAll() {
@@ -291,51 +287,50 @@ final class StoreFacts {
   }
 
   /**
-   * Returns the successful reply to a client that a node sent after a refusal and before its next
-   * write of the key. Only calls with a payload that were open during the whole cas count, or else
-   * the failing call, and a cas that would have changed nothing needs no retry.
+   * Returns the successful reply to a client that shows that a node gave up after a refusal. That
+   * is the reply to the call for which the node sent the cas, if the node did not even read the key
+   * again. For a cas of no known call, it is the failing reply, if the node never wrote the key
+   * again. A cas that would have changed nothing needs no retry.
    */
   private Optional<RecordedMessage> findReplyWithoutRetry(StoreCall refused) {
     JsonTree body = refused.request().body();
     if (body.get("from").toString().equals(body.get("to").toString())) {
       return Optional.empty();
     }
-    long nextWriteId =
-        siblingsOf(refused).stream()
-            .filter(call -> !call.isRead() && refused.reply().arrivedBefore(call.request()))
-            .mapToLong(call -> call.request().id())
-            .min()
-            .orElse(Long.MAX_VALUE);
-    Stream<Call> open =
-        focus.run().calls().stream()
-            .filter(call -> call.spans(refused.request()))
-            .filter(Call::hasPayload)
-            .filter(call -> focus.subject().sharesKeyWith(call.request()));
-    return Stream.concat(open, focus.failingCall().stream())
-        .filter(call -> call.node().equals(refused.node()))
-        .flatMap(call -> call.reply().stream())
-        .filter(reply -> !reply.isError() && refused.reply().arrivedBefore(reply))
-        .filter(reply -> reply.id() < nextWriteId && !hasUnexecutedRetry(refused, reply))
-        .findFirst();
+    Optional<Call> owner = focus.attribution().findCallOf(refused.request());
+    Optional<RecordedMessage> success =
+        owner
+            .or(focus::failingCall)
+            .filter(call -> call.node().equals(refused.node()))
+            // During init, a node may well find that another node has already created the key.
+            .filter(call -> call.request().operation().isPresent())
+            .flatMap(Call::reply)
+            .filter(reply -> !reply.isError() && refused.reply().arrivedBefore(reply));
+    if (success.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean mayHaveRetried =
+        owner.isPresent()
+            ? requestsAfter(refused, success.get().id()).findAny().isPresent()
+            : !focus.run().transcript().isComplete()
+                || requestsAfter(refused, focus.run().messages().size())
+                    .anyMatch(request -> !request.type().equals("read"));
+    return mayHaveRetried ? Optional.empty() : success;
   }
 
-  /** Returns whether a node sent a write after a refusal and before a reply, whatever its fate. */
-  private boolean hasUnexecutedRetry(StoreCall refused, RecordedMessage reply) {
+  /** Returns a node's requests for a key from a refusal up to an ID, whatever became of them. */
+  private Stream<RecordedMessage> requestsAfter(StoreCall refused, long endId) {
     String key = refused.request().body().get("key").toString();
-    return focus.run().messages().subList((int) refused.reply().id(), (int) reply.id()).stream()
-        .filter(
-            message ->
-                message.src().equals(refused.node()) && refused.reply().arrivedBefore(message))
+    return focus.run().messages().subList((int) refused.reply().id(), (int) endId).stream()
+        .filter(message -> message.src().equals(refused.node()))
         .filter(message -> message.dest().equals(refused.request().dest()))
-        .anyMatch(
-            message ->
-                !message.type().equals("read") && message.body().get("key").toString().equals(key));
+        .filter(refused.reply()::arrivedBefore)
+        .filter(message -> message.body().get("key").toString().equals(key));
   }
 
   /**
-   * Finds a stale reply that the failing node received during its call, or that was its last reply
-   * for a key. A store's stale replies are too common to mention the others. A reply whose value
-   * the node passed on to the client is the best witness.
+   * Finds a stale reply whose value the failing node passed on to its client, or else one that
+   * belongs to the failing call. A store's stale replies are too common to mention the others.
    */
   private Optional<Fact> findStaleReply() {
     if (focus.failingCall().isEmpty()) {
@@ -351,10 +346,15 @@ final class StoreFacts {
         .filter(
             call ->
                 failing.spans(call.request()) || call.equals(lastByLocation.get(call.location())))
-        .filter(call -> hasPayload(failing, call.result()) || !isCorrectedByCas(call, failing))
+        .filter(
+            call ->
+                hasPayload(failing, call.result())
+                    || (focus.attribution().belongsTo(call.request(), failing)
+                        && !isCorrectedByCas(call, failing)))
         .max(
             Comparator.comparing((StoreCall call) -> hasPayload(failing, call.result()))
-                .thenComparing(StoreCall::isRead))
+                .thenComparing(StoreCall::isRead)
+                .thenComparing(call -> focus.attribution().belongsTo(call.request(), failing)))
         .map(this::describeStaleReply);
   }
 
@@ -388,6 +388,7 @@ final class StoreFacts {
         .failingCall()
         .filter(failing -> failing.hasFailed() && failing.spans(call.request()))
         .filter(failing -> failing.endsAfterArrivalOf(call.reply()))
+        .filter(failing -> focus.attribution().belongsTo(call.request(), failing))
         .isPresent();
   }
 

@@ -44,7 +44,7 @@ final class TrafficFacts {
       }
       // The path of a value says more than any dropped message, so ValueFacts takes over.
       if (focus.subject().value().isEmpty()) {
-        facts.add(findDropWithoutCopy(failing));
+        facts.add(findDropWithoutCopy(focus, findRelevantDrops(failing)));
       }
     }
     return facts.stream().flatMap(Optional::stream);
@@ -135,18 +135,24 @@ final class TrafficFacts {
   }
 
   /**
-   * Finds a dropped message of which no copy arrived: one that the failing node sent or awaited
-   * during a failed call, or one that was addressed to a node whose data is wrong.
+   * Returns the dropped messages that were addressed to a node whose data is wrong, or else those
+   * that belong to a failed call.
    */
-  private Optional<Fact> findDropWithoutCopy(Call failing) {
-    Stream<RecordedMessage> candidates =
-        focus.gravity().isAboutData()
-            ? focus.serverMessages().stream()
-                .filter(message -> message.dest().equals(failing.node()))
-                .filter(message -> focus.subject().sharesKeyWith(message))
-            : focus.messagesDuring(failing).stream();
-    return candidates
-        .filter(RecordedMessage::wasDropped)
+  private Stream<RecordedMessage> findRelevantDrops(Call failing) {
+    if (focus.gravity().isAboutData()) {
+      return focus.serverMessages().stream()
+          .filter(message -> message.wasDropped() && message.dest().equals(failing.node()))
+          .filter(focus.subject()::sharesKeyWith)
+          .filter(message -> !focus.isAboutAnotherKey(message));
+    }
+    return focus.messagesDuring(failing).stream()
+        .filter(message -> message.wasDropped() && focus.attribution().belongsTo(message, failing));
+  }
+
+  /** Finds the first of some dropped messages of which no copy arrived in time. */
+  static Optional<Fact> findDropWithoutCopy(Focus focus, Stream<RecordedMessage> drops) {
+    Call failing = focus.failingCall().orElseThrow();
+    return drops
         .limit(MAX_DROPS_TO_CHECK)
         .filter(
             dropped ->

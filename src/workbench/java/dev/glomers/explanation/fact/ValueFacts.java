@@ -32,14 +32,18 @@ final class ValueFacts {
       return Stream.empty();
     }
     Call failing = focus.failingCall().get();
-    Optional<Fact> aboutValue = Optional.empty();
+    List<Fact> facts = new ArrayList<>();
     if (subject.value().isPresent() && focus.isFullyRecorded()) {
-      aboutValue = path.target().flatMap(this::followValue);
+      path.target().ifPresent(target -> facts.addAll(followValue(target)));
     }
     Optional<Fact> kill = findKill(failing);
-    // That a killed node once had the value says nothing more.
-    aboutValue = aboutValue.filter(fact -> kill.isEmpty() || fact.kind() != Kind.VALUE_RECEIVED);
-    return Stream.of(findHugeNumber(failing), kill, aboutValue).flatMap(Optional::stream);
+    if (kill.isPresent()) {
+      // That a killed node once had the value says nothing more.
+      facts.removeIf(fact -> fact.kind() == Kind.VALUE_RECEIVED);
+      facts.add(kill.get());
+    }
+    findHugeNumber(failing).ifPresent(facts::add);
+    return facts.stream();
   }
 
   private static Optional<Fact> findHugeNumber(Call failing) {
@@ -78,21 +82,59 @@ final class ValueFacts {
   }
 
   /** Says how far a value came on its way to a node whose reply lacks it. */
-  private Optional<Fact> followValue(Call target) {
+  private List<Fact> followValue(Call target) {
     // A sum or another result that the checker names no value for need not contain the value.
     if (focus.evidence().subjectValue().isEmpty() && focus.gravity() != Gravity.MISSING_DATA) {
-      return Optional.empty();
+      return List.of();
     }
     Call source = path.source().orElseThrow();
-    return findArrival(source, target)
-        .map(
-            arrival ->
-                Fact.of(
-                    Kind.VALUE_RECEIVED,
-                    "%s had received %s from %s before it replied to the %s without it."
-                        .formatted(target.node(), subject.describe(), arrival.src(), target.type()),
-                    arrival))
-        .or(() -> findMissingDelivery(source, target));
+    Optional<RecordedMessage> arrival = findArrival(source, target);
+    if (arrival.isPresent()) {
+      String sentence =
+          "%s had received %s from %s before it replied to the %s without it."
+              .formatted(target.node(), subject.describe(), arrival.get().src(), target.type());
+      return List.of(Fact.of(Kind.VALUE_RECEIVED, sentence, arrival.get()));
+    }
+    Deliveries deliveries = new Deliveries(focus, source.type(), target);
+    // If values travel in another form, any message may have had the missing value.
+    if (deliveries.hasEncodedValue()) {
+      return List.of();
+    }
+    return Stream.of(
+            deliveries.last().flatMap(last -> findBacklog(last, target)),
+            findMissingDelivery(source, target))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /**
+   * Checks whether a value first reached a node in the last quarter of the time between the main
+   * phase and the node's final call. A store's reply only shows when the node asked for the value.
+   */
+  private Optional<Fact> findBacklog(Deliveries.Delivery last, Call target) {
+    RecordedMessage message = last.message();
+    long quietSinceNanos =
+        focus.run().calls().stream()
+            .filter(Call::isOfMainPhase)
+            .mapToLong(call -> call.request().sentNanos())
+            .max()
+            .orElse(0);
+    long finalCallNanos = target.request().sentNanos();
+    if (target.isOfMainPhase()
+        || finalCallNanos <= quietSinceNanos
+        || message.arrivedNanos() < finalCallNanos - (finalCallNanos - quietSinceNanos) / 4
+        || message.access().isPresent()
+        || message.request().filter(target::spans).isPresent()) {
+      return Optional.empty();
+    }
+    String sentence =
+        "%s was still catching up: its %s has %s, which no message had brought to it before %s."
+            .formatted(
+                target.node(),
+                target.reply().orElseThrow().type(),
+                last.value(),
+                Phrases.time(message.arrivedNanos()));
+    return Optional.of(Fact.of(Kind.BACKLOG, sentence, message));
   }
 
   /**
@@ -102,6 +144,7 @@ final class ValueFacts {
    */
   private Optional<RecordedMessage> findArrival(Call source, Call target) {
     List<RecordedMessage> arrivals = new ArrayList<>(path.arrivalsFor(target));
+    arrivals.removeIf(arrival -> !path.isCertainIn(arrival));
     boolean staysAtNode =
         path.carriers().stream().noneMatch(carrier -> carrier.reply().isPresent());
     if (staysAtNode
@@ -113,25 +156,11 @@ final class ValueFacts {
         focus.messagesDuring(target).stream()
             .anyMatch(message -> message.src().equals(target.node()) && message.isRequest());
     return arrivals.stream()
-        .filter(arrival -> subject.isPairedIn(arrival) && !isBatchWithoutValue(arrival))
         .filter(
             arrival ->
                 !arrival.arrivedBefore(target.request())
                     || (!asksOthers && arrival.access().isEmpty()))
         .findFirst();
-  }
-
-  /**
-   * Returns whether a message has lists, none of which holds the value. A number beside such a list
-   * is more likely a sequence number than data. Lists of strings usually name nodes, and do not
-   * count.
-   */
-  private boolean isBatchWithoutValue(RecordedMessage message) {
-    List<JsonTree> lists =
-        message.payload().stream()
-            .filter(field -> field.isArray() && !field.get(0).isString())
-            .toList();
-    return !lists.isEmpty() && !Subject.contains(lists, subject.value().orElseThrow());
   }
 
   /** Checks whether the messages with the value that were not dropped all arrived after a reply. */
@@ -141,7 +170,7 @@ final class ValueFacts {
       return Optional.empty();
     }
     return addressed.stream()
-        .filter(message -> message.hasArrived() && subject.isPairedIn(message))
+        .filter(message -> message.hasArrived() && path.isCertainIn(message))
         .findFirst()
         .map(
             late ->
@@ -187,6 +216,9 @@ final class ValueFacts {
       return findLateArrival(addressed, target);
     }
     RecordedMessage last = addressed.get(addressed.size() - 1);
+    if (!addressed.stream().allMatch(path::isCertainIn)) {
+      return TrafficFacts.findDropWithoutCopy(focus, Stream.of(last));
+    }
     String sentence =
         "%s, the network dropped %s to %s that contained %s. None was sent after %s."
             .formatted(

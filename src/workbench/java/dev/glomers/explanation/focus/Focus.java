@@ -34,6 +34,10 @@ public final class Focus {
   private final Optional<Call> failingCall;
   private final List<RecordedMessage> serverMessages;
   private final Subject subject;
+  private final Attribution attribution;
+
+  /** Whether any message between servers has a field "key" whose name is built from the key. */
+  private final boolean serversNameKey;
 
   public Focus(RecordedRun run, Gravity gravity, Evidence evidence) {
     this.run = run;
@@ -62,6 +66,8 @@ public final class Focus {
             .toList();
     OptionalLong value = evidence.subjectValue();
     subject = new Subject(evidence.subjectKey(), value.isPresent() ? value : findOnlyInput());
+    attribution = new Attribution(run);
+    serversNameKey = serverMessages.stream().anyMatch(subject::isAddressedBy);
   }
 
   /**
@@ -131,6 +137,20 @@ public final class Focus {
 
   public Subject subject() {
     return subject;
+  }
+
+  public Attribution attribution() {
+    return attribution;
+  }
+
+  /**
+   * Returns whether a message between servers, or its request, is about another key than the
+   * anomaly's. That is known only if the nodes build their names from the clients' keys.
+   */
+  public boolean isAboutAnotherKey(RecordedMessage message) {
+    return serversNameKey
+        && message.isBetweenServers()
+        && subject.isOtherKeyAddressedBy(message.request().orElse(message));
   }
 
   /** Returns the calls of the anomaly's operations. */

@@ -31,6 +31,13 @@ public record Subject(OptionalLong key, OptionalLong value) {
   private static final Pattern NUMBER_OR_ID = Pattern.compile("(?<![a-zA-Z])[nc]\\d+|\\d+");
 
   /**
+   * Matches a name up to its key, which is its first number, as in {@code entry/7/3}. A unique ID
+   * such as {@code n1-7} or {@code 7fa3} has no key.
+   */
+  private static final Pattern NAME_FROM_KEY =
+      Pattern.compile("\\D*+(?<![^a-zA-Z]n)(\\d++)(?![a-zA-Z])");
+
+  /**
    * Returns whether a message contains the value and, if there is a key, also the key. A reply need
    * not repeat the key of its request.
    */
@@ -63,7 +70,7 @@ public record Subject(OptionalLong key, OptionalLong value) {
   /**
    * If an object has a field that is called "key", no other field, such as a version, is its key.
    */
-  private boolean isAboutAnotherKey(JsonTree object) {
+  boolean isAboutAnotherKey(JsonTree object) {
     return object.fieldNames().stream()
         .anyMatch(name -> name.equalsIgnoreCase("key") && !isKey(object.get(name)));
   }
@@ -111,7 +118,7 @@ public record Subject(OptionalLong key, OptionalLong value) {
   }
 
   /** Returns whether there is a key, and a name such as {@code log-7} is built from it. */
-  public boolean hasKeyInName(String name) {
+  boolean hasKeyInName(String name) {
     Matcher parts = NUMBER_OR_ID.matcher(name);
     while (key.isPresent() && parts.find()) {
       if (parts.group().equals(Long.toString(key.getAsLong()))) {
@@ -119,6 +126,22 @@ public record Subject(OptionalLong key, OptionalLong value) {
       }
     }
     return false;
+  }
+
+  /** Returns whether there is a key, and a request's field "key" has a name such as log-7. */
+  public boolean isAddressedBy(RecordedMessage request) {
+    return key.isPresent()
+        && hasDigitsOf(request, key.getAsLong())
+        && findAddressedKey(request).equals(Optional.of(Long.toString(key.getAsLong())));
+  }
+
+  boolean isOtherKeyAddressedBy(RecordedMessage request) {
+    return findAddressedKey(request).isPresent() && !isAddressedBy(request);
+  }
+
+  private static Optional<String> findAddressedKey(RecordedMessage request) {
+    Matcher name = NAME_FROM_KEY.matcher(request.body().get("key").toString());
+    return name.lookingAt() ? Optional.of(name.group(1)) : Optional.empty();
   }
 
   /** Searches the text of a message, which spares most messages the parser. */

@@ -10,13 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The messages between servers that carried the anomaly's value, from the client that sent it. */
+/**
+ * The messages between servers that may have carried the anomaly's value, from the client that sent
+ * it. A fact may say that the value was in no other message. To say that the value was in one of
+ * these messages, a fact must ask {@link #isCertainIn}.
+ */
 public final class ValuePath {
   /** The most messages that stand for a value that never reached the failing node. */
   private static final int MAX_EXAMPLES = 3;
 
   private final Focus focus;
   private final Optional<Call> source;
+  private final Optional<ValueIdentity> identity;
   private final List<RecordedMessage> carriers = new ArrayList<>();
 
   /** The fields that hold the value's number in messages that are no carriers, such as a term. */
@@ -25,11 +30,8 @@ public final class ValuePath {
   public ValuePath(Focus focus) {
     this.focus = focus;
     Subject subject = focus.subject();
-    source =
-        Stream.concat(focus.calls().stream(), focus.supportingCalls().stream())
-            .filter(call -> subject.isPairedIn(call.request()))
-            .filter(call -> focus.failingCall().filter(call::equals).isEmpty())
-            .findFirst();
+    source = findSource(focus);
+    identity = source.map(call -> new ValueIdentity(focus, call));
     long firstId = source.map(call -> call.request().id()).orElse(0L);
     List<RecordedMessage> candidates =
         focus.serverMessages().stream()
@@ -48,6 +50,28 @@ public final class ValuePath {
         }
       }
     }
+  }
+
+  /**
+   * If the checker names a value, it also names the write, after the operation that is wrong. Any
+   * other request may have the same number for another reason, such as the offset of a poll.
+   */
+  private static Optional<Call> findSource(Focus focus) {
+    Subject subject = focus.subject();
+    Stream<Call> candidates =
+        focus.evidence().subjectValue().isPresent()
+            ? focus.calls().stream().skip(1)
+            : focus.supportingCalls().stream();
+    return candidates
+        .filter(call -> subject.isPairedIn(call.request()))
+        .filter(call -> !ValueIdentity.fieldsWithValue(subject, call.request()).isEmpty())
+        .findFirst()
+        .filter(call -> focus.failingCall().filter(call::equals).isEmpty());
+  }
+
+  /** Returns whether the number in a carrier is the client's value, and no size or offset. */
+  public boolean isCertainIn(RecordedMessage carrier) {
+    return identity.filter(known -> known.isCertainIn(carrier)).isPresent();
   }
 
   /** Returns the earlier call in which a client sent the value. */
@@ -154,7 +178,12 @@ public final class ValuePath {
       return List.of();
     }
     String failingNode = target().orElse(focus.failingCall().get()).node();
-    List<RecordedMessage> paired = carriers.stream().filter(focus.subject()::isPairedIn).toList();
+    // A store may hold any number under a name that is built from the key.
+    List<RecordedMessage> paired =
+        carriers.stream()
+            .filter(focus.subject()::isPairedIn)
+            .filter(carrier -> !carrier.exchange().get(0).isToService() || isCertainIn(carrier))
+            .toList();
     Optional<RecordedMessage> hop =
         paired.stream()
             .filter(message -> message.dest().equals(failingNode))

@@ -134,7 +134,8 @@ public final class Engine implements AutoCloseable {
   /** Returns the watchdog's result if the watchdog has ended the process, and otherwise throws. */
   private Step.Result explainEnd() throws IOException {
     int status = process.onExit().join().exitValue();
-    List<String> stderr = EscapeSequences.removeFrom(readStderr()).lines().map(String::strip).toList();
+    List<String> stderr =
+        EscapeSequences.removeFrom(readStderr()).lines().map(String::strip).toList();
     for (String line : stderr) {
       if (line.startsWith(WATCHDOG_REPORT)) {
         return Step.Result.spinningIn(line.substring(WATCHDOG_REPORT.length()).strip());
