@@ -39,6 +39,18 @@ class StarterTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"JAVA", "RUST"})
+  void starterWhoseProgramsHaveNoPathNamesTheFileToEdit(Starter starter) throws IOException {
+    starter.writeTo(directory);
+
+    ProjectFile file = ProjectFile.read(directory);
+    for (Lesson lesson : Course.lessons()) {
+      String part = Parts.find().get(lesson.number()).name();
+      assertThat(file.settingsOf(part).orElseThrow().source().orElseThrow()).isRegularFile();
+    }
+  }
+
   @Test
   void javaStarterHasTheMavenWrapper() throws IOException {
     Starter.JAVA.writeTo(directory);
