@@ -67,14 +67,12 @@ class CheckIT extends LauncherFixture {
     assertThat(outputWithStatus(1, "check", "--hints", "1"))
         .containsSubsequence(
             "1-echo FAILED",
-            "6c-txn",
             "Part 1: Echo",
-            "- Return the value of each `echo` request unchanged",
             "./echo.py ran as real processes",
             "echo is not implemented yet",
+            "Rule: Return the value of each `echo` request unchanged",
             "report and node logs: .glomers-cache/1-echo",
-            "Hint 1 of",
-            "FAILED 1: wrong-echo")
+            "Hint 1 of")
         .doesNotContain("Hint 2");
     assertThat(project.resolve(".glomers-cache/1-echo/node-logs/n0.log"))
         .content()

@@ -136,7 +136,9 @@ class QuarkusProjectIT {
 
     starter.paste("ReadWriteCounter", "CounterNode", "my-counter");
 
-    assertThat(run(1, "glomers check")).contains("FAILED 4: lost-add").doesNotContain("passed:");
+    assertThat(run(1, "glomers check"))
+        .contains("4-g-counter FAILED:", "lost-add:")
+        .doesNotContain("passed:");
   }
 
   @Test
@@ -154,8 +156,8 @@ class QuarkusProjectIT {
   void printedTestIsRedUntilTheFixAndMavenThenBuildsAllLaunchers() throws Exception {
     starter.paste("ReadWriteCounter", "CounterNode", "my-counter");
     String output = run(1, "glomers check 4");
-    run(0, lineFrom(output, "mkdir -p") + "; " + lineFrom(output, "cp .glomers-cache"));
-    String method = output.substring(output.indexOf("@Test"), output.indexOf("  }\n") + 3);
+    String method =
+        "@Test void replay() { dev.glomers.testing.%s }".formatted(lineFrom(output, "Replay."));
     starter.replaceIn(
         "src/test/java/org/acme/NodesTest.java", "class NodesTest {", "class NodesTest {" + method);
 
@@ -185,7 +187,7 @@ class QuarkusProjectIT {
     assertThat(run(0, "glomers check 1")).doesNotContain("full Maven build");
 
     starter.addProperties("quarkus.jackson.property-naming-strategy=UPPER_CAMEL_CASE");
-    assertThat(run(1, "glomers check 1")).contains("full Maven build", "FAILED 1");
+    assertThat(run(1, "glomers check 1")).contains("full Maven build", "1-echo FAILED");
   }
 
   /** Each case costs a Maven build. {@code QuickBuildTest} checks our refusal of every case. */

@@ -81,7 +81,8 @@ class RealProcessCheckIT {
   @Test
   void evidenceComesBeforeTheVerdictAndIsMarkedAsProvisional() throws Exception {
     assertThat(check3c("pass", 1))
-        .containsSubsequence("Provisional, for 3c", "10 s to recover", "DROPPED", "FAILED 3c");
+        .containsSubsequence(
+            "Provisional, for 3c", "10 s to recover", "DROPPED", "3c-broadcast FAILED");
   }
 
   @Test
@@ -100,6 +101,6 @@ class RealProcessCheckIT {
 
   @Test
   void nodeThatRepairsOnlyWhenItIsReadStillFails() throws Exception {
-    assertThat(check3c("options.add('repair on read')", 1)).contains("FAILED 3c");
+    assertThat(check3c("options.add('repair on read')", 1)).contains("3c-broadcast FAILED");
   }
 }

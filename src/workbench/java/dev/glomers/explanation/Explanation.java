@@ -89,6 +89,11 @@ public record Explanation(
     return new Explanation(headline, rows, facts, waits, log, List.of(), hint);
   }
 
+  /** Returns a copy that does not quote the node's log. */
+  public Explanation withoutLog() {
+    return new Explanation(headline, rows, facts, waits, List.of(), source, hint);
+  }
+
   /** Returns whether every kind of fact that holds in another explanation holds in this one too. */
   public boolean keepsFactsOf(Explanation other) {
     return factKinds().containsAll(other.factKinds());

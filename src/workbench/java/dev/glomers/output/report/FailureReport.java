@@ -52,9 +52,14 @@ public record FailureReport(
 
   /** Prints an empty line and the report. */
   public void print(Console out) {
+    out.printSection(Layout.current().item(title));
+    printWithoutTitle(out);
+  }
+
+  /** Prints the explanation and the commands. */
+  public void printWithoutTitle(Console out) {
     Layout layout = Layout.current();
     ExplanationPrinter printer = new ExplanationPrinter(layout);
-    out.printSection(layout.item(title));
     out.printBold(printer.headline(explanation.headline()));
     printer.body(explanation).forEach(out::println);
     if (!replayCommand.isEmpty()) {

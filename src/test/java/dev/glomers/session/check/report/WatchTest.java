@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.textbook.FloodingBroadcast;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
+import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.session.check.ladder.FactoryNodes;
+import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.FindingFiles;
 import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.ladder.PlatformDoubt;
 import dev.glomers.session.check.selection.CheckOutcome;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
@@ -25,6 +29,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -71,6 +76,34 @@ class WatchTest {
     assertThat(String.join("\n", screen))
         .containsSubsequence("0 of 1 parts passed", "Part 3c", "lost: ", "d diagram", "q quit")
         .doesNotContain("Hint");
+  }
+
+  @Test
+  void screenDropsTheLogBeforeItCutsTheMessages() throws IOException {
+    Finding finding = lostValue().focus().orElseThrow().result().finding().orElseThrow();
+    Explanation real = finding.report().explanation();
+    Explanation withLongLog =
+        new Explanation(
+            real.headline(),
+            real.rows(),
+            List.of(),
+            List.of(),
+            Collections.nCopies(30, "a line of the log"),
+            List.of(),
+            "");
+    Finding verbose =
+        new Finding(
+            finding.summary(),
+            finding.isSimulated(),
+            finding.report().with(withLongLog),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    PartResult failed = new PartResult.Failed(verbose, List.of(), Figures.NONE, PlatformDoubt.NONE);
+
+    assertThat(String.join("\n", screenOf(resultOf(failed), 30)))
+        .contains("read_ok")
+        .doesNotContain("a line of the log");
   }
 
   @Test

@@ -126,12 +126,14 @@ class CheckTest {
     machine.check("");
     machine.writeScript("node.py", "broken");
 
-    assertThat(printed(machine.check(""))).contains("1-echo FAILED").doesNotContain("FAILED 2:");
+    assertThat(printed(machine.check("")))
+        .contains("1-echo FAILED")
+        .doesNotContain("2-unique-ids FAILED:");
     assertThat(machine.tests).containsExactly("2 real", "1 real");
     assertThat(machine.earlyFailures)
         .map(CheckTest::printed)
         .singleElement(STRING)
-        .contains("FAILED 2:");
+        .contains("2-unique-ids FAILED:");
   }
 
   @Test

@@ -120,7 +120,7 @@ class GuessedProgramsTest {
     machine.writeGoNode("echo", "solves:1");
     machine.writeGoNode("snowflake", "solves:2 BUG");
 
-    assertThat(outputOf("")).contains("FAILED 2:");
+    assertThat(outputOf("")).contains("2-unique-ids FAILED:");
     String rewritten = Files.readString(file);
     Files.delete(file);
     machine.check("1");
@@ -136,7 +136,7 @@ class GuessedProgramsTest {
     assertThat(machine.tests).containsExactly("1 simulated");
     machine.writeGoNode("echo", "solves:1");
 
-    assertThat(outputOf("")).contains("FAILED 2:");
+    assertThat(outputOf("")).contains("2-unique-ids FAILED:");
   }
 
   @Test
@@ -165,7 +165,7 @@ class GuessedProgramsTest {
     checkGoProgram("", root.resolve("mine"));
 
     assertThat(file).doesNotExist();
-    assertThat(outputOf("")).contains("FAILED 1:");
+    assertThat(outputOf("")).contains("1-echo FAILED:");
   }
 
   @ParameterizedTest
@@ -194,7 +194,7 @@ class GuessedProgramsTest {
     machine.writeGoNode("3a-broadcast", "solves:1 solves:3a solves:3b");
     machine.writeGoNode("3b-broadcast", "solves:1");
 
-    assertThat(outputOf("3b")).contains("FAILED 3b:");
+    assertThat(outputOf("3b")).contains("3b-broadcast FAILED:");
   }
 
   @ParameterizedTest
@@ -203,7 +203,7 @@ class GuessedProgramsTest {
     machine.writeGoNode("3b-broadcast", "solves:3b solves:3c");
     machine.writeGoNode("3c-broadcast", words);
 
-    assertThat(outputOf("3c")).contains("FAILED 3c:");
+    assertThat(outputOf("3c")).contains("3c-broadcast FAILED:");
   }
 
   @ParameterizedTest
@@ -211,7 +211,7 @@ class GuessedProgramsTest {
   void programKeepsThePartOnWhichItCrashes(String directory) throws IOException {
     machine.writeGoNode(directory, "solves:1 dies:2");
 
-    assertThat(outputOf("all")).contains("FAILED 2:");
+    assertThat(outputOf("all")).contains("2-unique-ids FAILED:");
   }
 
   @Test
@@ -261,11 +261,11 @@ class GuessedProgramsTest {
   @Test
   void newProgramDoesNotInheritThePassesOfAnother() throws IOException {
     machine.writeGoNode("broadcast-1", "solves:3a solves:3b solves:3c");
-    assertThat(outputOf("")).contains("FAILED 3d:");
+    assertThat(outputOf("")).contains("3d-broadcast FAILED:");
 
     machine.writeGoNode("broadcast-2", "solves:3b");
 
-    assertThat(outputOf("")).contains("FAILED 3c:");
+    assertThat(outputOf("")).contains("3c-broadcast FAILED:");
   }
 
   @Test
@@ -313,6 +313,6 @@ class GuessedProgramsTest {
 
     Files.writeString(file, "3.bin=sh\n3.args=new.py\n");
 
-    assertThat(outputOf("")).contains("FAILED 3a:");
+    assertThat(outputOf("")).contains("3a-broadcast FAILED:");
   }
 }

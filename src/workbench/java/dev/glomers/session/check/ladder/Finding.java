@@ -4,9 +4,7 @@ import dev.glomers.explanation.Explanation;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.part.Part;
 import dev.glomers.simulation.evidence.StderrExcerpt;
-import dev.glomers.support.text.ShellWords;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -53,23 +51,19 @@ public record Finding(
     return spoiler().isPresent() ? report.with(report.explanation().withoutHint()) : report;
   }
 
-  /** Returns the command and the code that turn this finding into a JUnit test, if possible. */
-  public List<String> describeUnitTest(Part part) {
-    if (savedFailure.isEmpty()) {
+  /**
+   * Returns the statement that repeats this finding in a JUnit test, if that is possible. A single
+   * request with its reply is too simple to need a debugger.
+   */
+  public List<String> describeUnitTest(Layout layout) {
+    if (savedFailure.isEmpty() || report.explanation().rows().size() <= 2) {
       return List.of();
     }
-    Path directory = savedFailure.get().resolveSibling("../src/test/resources").normalize();
-    String name = part + "-" + kind() + ".json";
-    return List.of(
-        "To keep this run as a JUnit test, copy its file and add a test method:",
-        "  " + ShellWords.join(List.of("mkdir", "-p", directory.toString())),
-        "  "
-            + ShellWords.join(
-                List.of("cp", savedFailure.get().toString(), directory.resolve(name).toString())),
-        "  @Test void replay() {",
-        "    dev.glomers.testing.Replay.assertPasses(",
-        "        \"src/test/resources/" + name + "\");",
-        "  }");
+    // A test runs in the project's root, which is the parent of the cache.
+    Path file = savedFailure.get();
+    Path fromRoot = file.subpath(Math.max(0, file.getNameCount() - 2), file.getNameCount());
+    return CommandLayout.labeled(
+        "in a JUnit test:", "Replay.assertPasses(\"" + fromRoot + "\");", layout);
   }
 
   public List<String> describeRunFiles(Layout layout) {

@@ -1,27 +1,35 @@
 package dev.glomers.session.check.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Stty;
+import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
 import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
 import dev.glomers.session.course.Course;
 import dev.glomers.spec.ReplayCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Prints the results of a finished check in full: as a whole, or one section at a time. */
 public record CheckReport(Console out, CheckResult result) {
   /**
-   * Prints the table and each problem. The last lines repeat the verdicts, because the explanations
-   * are often taller than the screen.
+   * Prints the table and each problem.
    *
    * @param searchTime the value of {@code --search}, without which a rare failure would not recur
    */
@@ -30,8 +38,12 @@ public record CheckReport(Console out, CheckResult result) {
         searchTime.isZero()
             ? List.of()
             : List.of("--search", Math.max(1, searchTime.toSeconds()) + "s");
-    new ProgressTable(out).print(result.ofAskedParts(), searchOption);
+    ProgressTable.ofAnswers(out, result).print(searchOption);
     List<List<PartStatus>> problems = groupByCause(result.unsolved());
+    if (problems.size() == 1 && problems.get(0).get(0).result() instanceof Failed) {
+      printOnlyFailure(problems.get(0), hintCount, searchOption);
+      return;
+    }
     List<PartStatus> shown =
         problems.isEmpty()
             ? result.focus().filter(status -> status.result().finding().isPresent()).stream()
@@ -40,7 +52,8 @@ public record CheckReport(Console out, CheckResult result) {
     for (PartStatus status : shown) {
       // A build error has nothing to do with the task.
       if (!(status.result() instanceof Untested)) {
-        printTask(status);
+        printRules(status);
+        printTask(status.part());
       }
       printExplanation(status);
     }
@@ -50,14 +63,77 @@ public record CheckReport(Console out, CheckResult result) {
     printConclusion(problems);
   }
 
-  void printTable() {
-    new ProgressTable(out).print(result, List.of());
+  /**
+   * Prints the one failure that the user has to work on, so that the last screen holds the task,
+   * the program's name and the anomaly. If the explanation would push the task off the screen, the
+   * task follows the explanation, and the last lines repeat the anomaly.
+   *
+   * @param group the parts that the failure has broken
+   */
+  private void printOnlyFailure(List<PartStatus> group, int hintCount, List<String> searchOption) {
+    PartStatus status = group.get(0);
+    Consumer<CheckReport> taskFirst =
+        report -> {
+          report.printTask(status.part());
+          report.printExplanation(status);
+          report.printHints(status, hintCount, searchOption);
+          if (group.size() > 1) {
+            report.printConclusion(List.of(group));
+          }
+        };
+    printRules(status);
+    // The task begins with an empty line, which may scroll away to make room for the prompt.
+    if (countLines(taskFirst) <= Stty.rows()) {
+      taskFirst.accept(this);
+    } else {
+      printExplanation(status);
+      printTask(status.part());
+      out.printCommand("your program:", status.programName());
+      printHints(status, hintCount, searchOption);
+      printConclusion(List.of(group));
+    }
   }
 
-  void printTask(PartStatus status) {
+  private long countLines(Consumer<CheckReport> sections) {
+    ByteArrayOutputStream draft = new ByteArrayOutputStream();
+    sections.accept(new CheckReport(new Console(new PrintStream(draft, true, UTF_8)), result));
+    return draft.toString(UTF_8).lines().count();
+  }
+
+  /** Prints the table with a row for each part of the course, even if it has no result yet. */
+  void printTable() {
+    new ProgressTable(out, result, result.shownParts()).print(List.of());
+  }
+
+  void printTaskAndRules(Part part) {
+    printTask(part);
+    printRules(part, StatusText.rulesOf(part));
+  }
+
+  private void printTask(Part part) {
     out.println("");
-    out.printBold(List.of(StatusText.titleOf(status.part())));
-    StatusText.taskOf(status, Layout.current()).forEach(out::println);
+    out.printBold(List.of(StatusText.titleOf(part)));
+    StatusText.taskOf(part, Layout.current()).forEach(out::println);
+  }
+
+  /** Prints the rules of a part, except for the broken rule, which the explanation states. */
+  private void printRules(PartStatus status) {
+    String brokenRule =
+        status
+            .result()
+            .finding()
+            .map(finding -> finding.report().explanation().headline().rule())
+            .orElse("");
+    List<String> rules = new ArrayList<>(StatusText.rulesOf(status.part()));
+    rules.removeIf(brokenRule::startsWith);
+    printRules(status.part(), rules);
+  }
+
+  private void printRules(Part part, List<String> rules) {
+    if (!rules.isEmpty()) {
+      out.printParagraph("These rules apply to part " + Course.numberOf(part) + ":");
+      rules.forEach(rule -> Layout.current().paragraph("- ", rule).forEach(out::println));
+    }
   }
 
   /**
@@ -71,21 +147,24 @@ public record CheckReport(Console out, CheckResult result) {
     if (status.result() instanceof Untested untested) {
       out.printSection(untested.correctedLines());
     }
-    status
-        .result()
-        .finding()
-        .ifPresent(
-            finding -> {
-              finding.reportWithoutSpoiler().print(out);
-              if (status.result() instanceof PartResult.Failed failed) {
-                failed
-                    .handlerFailures()
-                    .forEach(text -> out.printParagraph("In these tests, " + text));
-              }
-              finding.describeRunFiles(Layout.current()).forEach(out::println);
-              out.printSection(finding.describeUnitTest(status.part()));
-            });
+    status.result().finding().ifPresent(finding -> printFinding(status, finding));
     out.printSection(status.otherPrograms());
+  }
+
+  private void printFinding(PartStatus status, Finding finding) {
+    Layout layout = Layout.current();
+    FailureReport report = finding.reportWithoutSpoiler();
+    // The sentence above has named the test, so only another run, such as a shrunk one, needs a
+    // title.
+    if (report.isOfAnotherRun()) {
+      layout.item(report.title()).forEach(out::println);
+    }
+    report.printWithoutTitle(out);
+    finding.describeRunFiles(layout).forEach(out::println);
+    finding.describeUnitTest(layout).forEach(out::println);
+    if (status.result() instanceof Failed failed) {
+      failed.handlerFailures().forEach(text -> out.printParagraph("In these tests, " + text));
+    }
   }
 
   private void printHints(PartStatus status, int count, List<String> searchOption) {
@@ -97,7 +176,6 @@ public record CheckReport(Console out, CheckResult result) {
       List<String> options = new ArrayList<>(List.of("--hints", Integer.toString(count + 1)));
       options.addAll(searchOption);
       String part = Course.numberOf(status.part());
-      out.println("");
       out.printCommand(
           "for a hint:",
           ReplayCommand.formatCheck(result.spec(), part, options.toArray(String[]::new)));
@@ -106,6 +184,7 @@ public record CheckReport(Console out, CheckResult result) {
     }
   }
 
+  /** Repeats the verdicts, because the explanations are often taller than the screen. */
   private void printConclusion(List<List<PartStatus>> problems) {
     StatusText.describeSuccess(result).ifPresent(out::printParagraph);
     List<String> lines = new ArrayList<>();

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The table of all parts, with the user's figures beside the textbook's and the official limits.
+ * The table of the parts' results, with the user's figures beside the textbook's and the official
+ * limits. If no row has a figure, the table has only its first two columns.
  *
  * <pre>
  *                                     msgs/op         median ms            max ms
@@ -44,29 +45,53 @@ final class ProgressTable {
   private static final int FIGURE_WIDTH = 18;
 
   private final Console out;
+  private final CheckResult result;
 
-  /** The figures for which the terminal has room. */
+  /** The parts that get a row. */
+  private final List<Part> parts;
+
+  /** The figures for which the terminal has room, or none if their columns would be empty. */
   private final List<Figure> figures;
 
-  ProgressTable(Console out) {
+  ProgressTable(Console out, CheckResult result, List<Part> parts) {
     this.out = out;
+    this.result = result;
+    this.parts = parts;
     int count = (Layout.current().width() - LABELS_WIDTH) / FIGURE_WIDTH;
-    figures = FIGURES.subList(0, Math.min(count, FIGURES.size()));
+    List<Figure> fitting = FIGURES.subList(0, Math.min(count, FIGURES.size()));
+    boolean hasFigures =
+        parts.stream()
+            .flatMap(part -> fitting.stream().map(figure -> cellsOf(result, part, figure)))
+            .anyMatch(cells -> !cells.isBlank());
+    figures = hasFigures ? fitting : List.of();
+  }
+
+  /** Creates the table of those parts that the user has asked about and that have a result. */
+  static ProgressTable ofAnswers(Console out, CheckResult result) {
+    List<Part> parts =
+        result.answers().stream()
+            .filter(status -> !(status.result() instanceof NoProgram))
+            .map(PartStatus::part)
+            .toList();
+    return new ProgressTable(out, result.ofAskedParts(), parts);
   }
 
   /** Prints the table. The options are those without which a weakness might not recur. */
-  void print(CheckResult result, List<String> options) {
-    out.println("");
-    printHeading("", "", figure -> ("%" + FIGURE_WIDTH + "s").formatted(figure));
-    printHeading("part", "result", unused -> FIGURE_FORMAT.formatted("you", "book", "limit"));
-    result.shownParts().forEach(part -> printRow(part, result.statusOf(part)));
-    for (String line : Layout.current().paragraph("", legendOf(result.statuses()))) {
-      out.printStyled(out.style(line, Style.FAINT));
+  void print(List<String> options) {
+    if (parts.isEmpty()) {
+      return;
     }
-    printCommands(result, options);
+    out.println("");
+    if (!figures.isEmpty()) {
+      printHeading("", "", figure -> ("%" + FIGURE_WIDTH + "s").formatted(figure));
+    }
+    printHeading("part", "result", unused -> FIGURE_FORMAT.formatted("you", "book", "limit"));
+    parts.forEach(this::printRow);
+    printLegend();
+    printCommands(options);
   }
 
-  private void printCommands(CheckResult result, List<String> options) {
+  private void printCommands(List<String> options) {
     Optional<PartStatus> weak =
         result.statuses().stream().filter(status -> isWeak(status.result())).findFirst();
     // The check of a single part explains the weakness itself.
@@ -82,9 +107,13 @@ final class ProgressTable {
     }
   }
 
-  private static String legendOf(List<PartStatus> statuses) {
+  private void printLegend() {
+    List<PartStatus> statuses = result.statuses();
     List<Origin> origins = statuses.stream().map(PartStatus::origin).toList();
-    List<String> legend = new ArrayList<>(List.of("book: our textbook solution"));
+    List<String> legend = new ArrayList<>();
+    if (!figures.isEmpty()) {
+      legend.add("book: our textbook solution");
+    }
     if (statuses.stream().anyMatch(status -> isWeak(status.result()))) {
       legend.add("weak: passed, with a weakness");
     }
@@ -94,18 +123,21 @@ final class ProgressTable {
     if (origins.contains(Origin.EARLIER_VERSION)) {
       legend.add("*: your program may have changed since");
     }
-    return String.join("; ", legend);
+    if (!legend.isEmpty()) {
+      for (String line : Layout.current().paragraph("", String.join("; ", legend))) {
+        out.printStyled(out.style(line, Style.FAINT));
+      }
+    }
   }
 
-  private void printHeading(String name, String result, Function<Figure, String> toCells) {
-    String line = (NAME_FORMAT + RESULT_FORMAT).formatted(name, result) + cells(toCells);
-    out.printStyled(out.style(line, Style.BOLD));
+  private void printHeading(String name, String label, Function<Figure, String> toCells) {
+    String line = (NAME_FORMAT + RESULT_FORMAT).formatted(name, label) + cells(toCells);
+    out.printStyled(out.style(line.stripTrailing(), Style.BOLD));
   }
 
-  private void printRow(Part part, Optional<PartStatus> status) {
-    Figures own = status.map(known -> known.result().figures()).orElse(Figures.NONE);
-    Figures textbook = Course.lessonOf(part).map(Lesson::textbook).orElse(Figures.NONE);
-    String cells = cells(figure -> cellsOf(figure, own, textbook, part.limit()));
+  private void printRow(Part part) {
+    Optional<PartStatus> status = result.statusOf(part);
+    String cells = cells(figure -> cellsOf(result, part, figure));
     String label = RESULT_FORMAT.formatted(status.map(ProgressTable::labelOf).orElse(""));
     String styled = status.map(known -> style(label, known.result().verdict())).orElse(label);
     out.printStyled((NAME_FORMAT.formatted(part.name()) + styled + cells).stripTrailing());
@@ -120,8 +152,12 @@ final class ProgressTable {
   }
 
   /** Most parts have no latency, and some no messages. Their zeros would hide the other figures. */
-  private static String cellsOf(Figure figure, Figures own, Figures textbook, Figures limit) {
-    List<String> cells = Stream.of(own, textbook, limit).map(each -> format(each, figure)).toList();
+  private static String cellsOf(CheckResult result, Part part, Figure figure) {
+    Figures own =
+        result.statusOf(part).map(status -> status.result().figures()).orElse(Figures.NONE);
+    Figures textbook = Course.lessonOf(part).map(Lesson::textbook).orElse(Figures.NONE);
+    List<String> cells =
+        Stream.of(own, textbook, part.limit()).map(each -> format(each, figure)).toList();
     return cells.stream().allMatch(cell -> cell.isEmpty() || cell.equals("0"))
         ? " ".repeat(FIGURE_WIDTH)
         : FIGURE_FORMAT.formatted(cells.toArray());

@@ -10,10 +10,7 @@ import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
 import dev.glomers.session.course.Course;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.sweep.Verdict;
-import dev.glomers.workload.AnomalyCatalog;
-import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +18,6 @@ import java.util.Optional;
 
 /** Puts the results of a check into sentences, which the report and the watch screen share. */
 final class StatusText {
-  /** The kinds whose rules the runtime keeps for a bean. */
-  private static final List<AnomalyKind> KEPT_BY_RUNTIME =
-      List.of(CommonAnomalies.NO_INIT, CommonAnomalies.NOT_A_MESSAGE, CommonAnomalies.LATE_ANSWER);
-
   private StatusText() {}
 
   /** Says how a part has fared, and whose program was tested. */
@@ -91,22 +84,18 @@ final class StatusText {
         .orElse("Part " + part.name());
   }
 
-  /** Returns the task of a part, followed by every rule that can fail the part. */
-  static List<String> taskOf(PartStatus status, Layout layout) {
-    Part part = status.part();
-    List<String> lines = new ArrayList<>();
-    Course.lessonOf(part).ifPresent(lesson -> lines.addAll(layout.paragraph("", lesson.task())));
-    AnomalyCatalog ofWorkload = Workloads.named(part.tests().get(0).workload()).anomalies();
-    for (String rule : ofWorkload.requirementsOf(part.tests())) {
-      lines.addAll(layout.paragraph("- ", rule));
-    }
-    // These rules are nearly the same in every part, so they share one item.
-    List<String> commonRules =
-        new ArrayList<>(CommonAnomalies.ANOMALIES.requirementsOf(part.tests()));
-    if (status.isBean()) {
-      KEPT_BY_RUNTIME.forEach(kind -> commonRules.remove(kind.basis().rule()));
-    }
-    lines.addAll(layout.paragraph("- ", String.join(" ", commonRules)));
-    return lines;
+  /** Returns the task of a part, or no lines for a part beyond the course. */
+  static List<String> taskOf(Part part, Layout layout) {
+    return Course.lessonOf(part)
+        .map(lesson -> layout.paragraph("", lesson.task()))
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns the rules of a part's workload. The rules that hold for any workload are left to the
+   * explanation of a run that breaks them.
+   */
+  static List<String> rulesOf(Part part) {
+    return Workloads.named(part.tests().get(0).workload()).anomalies().requirementsOf(part.tests());
   }
 }

@@ -166,7 +166,7 @@ public final class WatchLoop {
     PartStatus focus = shown.focus().get();
     switch (key) {
       case 'e' -> report.printExplanation(focus);
-      case 't' -> report.printTask(focus);
+      case 't' -> report.printTaskAndRules(focus.part());
       case 'h' -> printHint(focus);
       case 'd' -> focus.result().finding().ifPresent(finding -> openDiagram(focus, finding));
       default -> {

@@ -9,8 +9,6 @@ import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
-import dev.glomers.session.course.Course;
-import dev.glomers.session.course.Lesson;
 import dev.glomers.sweep.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +100,7 @@ record WatchScreen(Console out, Layout layout, int rows) {
 
   private List<Line> describePart(PartStatus status, boolean showsTask, int room) {
     List<Line> lines = bold(layout.item(StatusText.titleOf(status.part())));
-    List<String> task =
-        layout.paragraph("", Course.lessonOf(status.part()).map(Lesson::task).orElse(""));
+    List<String> task = StatusText.taskOf(status.part(), layout);
     if (showsTask && !task.isEmpty() && room - task.size() >= MIN_LINES_BESIDE_TASK) {
       lines.addAll(plain(task));
       lines.addAll(plain(List.of("")));
@@ -145,8 +142,9 @@ record WatchScreen(Console out, Layout layout, int rows) {
   private List<String> fitBody(Explanation whole, int room) {
     ExplanationPrinter printer = new ExplanationPrinter(layout);
     List<String> body = List.of();
+    Explanation withoutSource = whole.withoutRule().withoutSource();
     for (Explanation shortened :
-        List.of(whole, whole.withoutRule(), whole.withoutRule().withoutSource())) {
+        List.of(whole, whole.withoutRule(), withoutSource, withoutSource.withoutLog())) {
       body = printer.body(shortened);
       if (body.size() <= room) {
         break;

@@ -1,0 +1,124 @@
+package dev.glomers.session.check.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Stty;
+import dev.glomers.session.beans.QuarkusStarter;
+import dev.glomers.session.check.ladder.FindingFiles;
+import dev.glomers.session.check.ladder.LadderClimb;
+import dev.glomers.session.check.selection.BeanCheck;
+import dev.glomers.session.check.selection.CheckResult;
+import dev.glomers.session.check.selection.PartStatus;
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
+import dev.glomers.session.project.CacheDirectory;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.support.index.StartMode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests what a learner reads about each part of the unsolved Quarkus starter. */
+class CheckReportTest {
+  private static CheckResult allParts;
+
+  @BeforeAll
+  static void checkAllParts(@TempDir Path root) throws IOException {
+    BeanCheck check =
+        new BeanCheck(
+            QuarkusStarter.writeTo(root).project(),
+            TestSpec.of("all").build(),
+            /* namesParts= */ true,
+            List.of(),
+            StartMode.current());
+    FindingFiles files = new FindingFiles(Optional.of(CacheDirectory.ofProject(root)));
+    Console silent = new Console(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
+    allParts =
+        (CheckResult)
+            check.run(
+                /* rerun= */ false,
+                LadderClimb.tester(files, Duration.ZERO),
+                new LiveReport(silent));
+  }
+
+  static Stream<String> partNumbers() {
+    return Course.lessons().stream().map(Lesson::number);
+  }
+
+  private static PartStatus statusOf(String number) {
+    return allParts.statuses().stream()
+        .filter(status -> Course.numberOf(status.part()).equals(number))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the report on a plain check in which only one part has a result. */
+  private static List<String> reportOn(String number) {
+    CheckResult result =
+        new CheckResult(
+            allParts.spec(),
+            allParts.shownParts(),
+            allParts.askedParts(),
+            List.of(statusOf(number)));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result)
+        .print(0, Duration.ZERO);
+    return bytes.toString(UTF_8).lines().toList();
+  }
+
+  private static String unwrap(List<String> lines) {
+    return String.join(" ", lines).replaceAll(" +", " ");
+  }
+
+  @ParameterizedTest
+  @MethodSource("partNumbers")
+  void lastScreenHoldsTheTaskTheFileAndTheAnomaly(String number) {
+    PartStatus status = statusOf(number);
+    List<String> report = reportOn(number);
+    int rowsAbovePrompt = Stty.rows() - 1;
+
+    List<String> screen =
+        report.subList(Math.max(0, report.size() - rowsAbovePrompt), report.size());
+
+    assertThat(unwrap(screen))
+        .contains(
+            StatusText.titleOf(status.part()),
+            unwrap(StatusText.taskOf(status.part(), Layout.current())),
+            "Node.java",
+            status.result().finding().orElseThrow().headline());
+  }
+
+  @Test
+  void generalRuleAppearsOnlyIfItIsBroken() {
+    assertThat(unwrap(reportOn("5a")))
+        .containsOnlyOnce("Serve every request")
+        .contains("- Keep a committed offset")
+        .doesNotContain("Do not crash");
+  }
+
+  @Test
+  void brokenRuleOfTheWorkloadAppearsOnce() {
+    assertThat(unwrap(reportOn("1"))).containsOnlyOnce("Return the value of each `echo` request");
+  }
+
+  @Test
+  void tableHasNoEmptyRowsAndNoEmptyColumns() {
+    assertThat(unwrap(reportOn("1")))
+        .contains("part result 1-echo FAILED")
+        .doesNotContain("2-unique-ids", "msgs/op", "book");
+  }
+}
