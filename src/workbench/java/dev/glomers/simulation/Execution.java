@@ -152,6 +152,10 @@ final class Execution {
     finalOperationsLimitNanos = OptionalLong.of(limitNanos);
   }
 
+  void provokeWeaknesses() {
+    clients.workload().provokeWeaknesses();
+  }
+
   /** Makes the nodes report which of their code sends each message. */
   void recordOrigins() {
     world.recordOrigins();

@@ -67,6 +67,8 @@ public final class Simulation {
   /** How long the final operations may take before the clients start no more. */
   private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
 
+  private boolean provokesWeaknesses;
+
   /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
   private @Nullable Predicate<String> endsRunEarly;
 
@@ -208,6 +210,14 @@ public final class Simulation {
   }
 
   /**
+   * Returns a copy whose clients end with probes that provoke a weakness, such as a commit of a
+   * lower offset. No command can repeat such a run, so this suits real processes.
+   */
+  public Simulation provokingWeaknesses() {
+    return modifiedCopy(copy -> copy.provokesWeaknesses = true);
+  }
+
+  /**
    * Returns a copy whose runs end soon after a violation is certain, which means that no
    * continuation of the run could be valid. The clients then start no more operations, and the
    * nodes get one more second to finish their work. Such a run is checked for safety only, and
@@ -300,6 +310,9 @@ public final class Simulation {
     // Events with equal times run in the order of scheduling, so the stop has to come first.
     stopTimeNanos.ifPresent(execution::stopAfter);
     finalOperationsLimitNanos.ifPresent(execution::limitFinalOperations);
+    if (provokesWeaknesses) {
+      execution.provokeWeaknesses();
+    }
     if (recordsOrigins) {
       execution.recordOrigins();
     }
@@ -346,6 +359,7 @@ public final class Simulation {
     copy.director = director;
     copy.stopTimeNanos = stopTimeNanos;
     copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
+    copy.provokesWeaknesses = provokesWeaknesses;
     copy.endsRunEarly = endsRunEarly;
     return copy;
   }

@@ -81,6 +81,9 @@ public interface Workload {
     return startedCount == 0 ? Optional.of(nextOperation(thread, 0)) : Optional.empty();
   }
 
+  /** Adds the probes that provoke a weakness, which a run otherwise shows only by chance. */
+  default void provokeWeaknesses() {}
+
   /** Returns whether a final operation is an extra that Maelstrom's clients do not perform. */
   default boolean isProbe(Record operation) {
     return false;

@@ -5,6 +5,7 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;
+import dev.glomers.workload.kafka.KafkaWorkload.CommitLower;
 import dev.glomers.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.workload.kafka.KafkaWorkload.Poll;
 import dev.glomers.workload.kafka.KafkaWorkload.Send;
@@ -59,6 +60,8 @@ final class KafkaClient implements Client {
       return assign(assign);
     } else if (operation instanceof ListCommitted list) {
       return listCommittedOffsets(list.keys());
+    } else if (operation instanceof CommitLower commit) {
+      return commitLower(commit);
     }
     // The operation is a Crash. An indefinite error makes a new client replace this client.
     return CompletableFuture.failedFuture(
@@ -111,6 +114,14 @@ final class KafkaClient implements Client {
               workload.recordCommittedPoll(reply);
               return reply;
             });
+  }
+
+  /** A node may refuse the lower offset, so the listing follows whatever the reply is. */
+  private CompletionStage<OffsetListing> commitLower(CommitLower commit) {
+    return connection
+        .call(new CommitOffsets(Map.of(commit.key(), commit.offset())), CommitOffsetsOk.class)
+        .exceptionally(refusal -> new CommitOffsetsOk())
+        .thenCompose(unused -> listCommittedOffsets(List.of(commit.key())));
   }
 
   private CompletionStage<? extends @Nullable Object> assign(Assign assign) {

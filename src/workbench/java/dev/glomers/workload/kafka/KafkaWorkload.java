@@ -72,6 +72,7 @@ public final class KafkaWorkload implements Workload {
 
   private long nextCrashNanos;
   private boolean skippedUnknownKey;
+  private boolean probesWithLowerCommit;
 
   public KafkaWorkload(WorkloadContext context) {
     this.context = context;
@@ -149,6 +150,12 @@ public final class KafkaWorkload implements Workload {
     }
   }
 
+  /**
+   * The probe that commits an old offset of a key, as a slow consumer would, and then lists the
+   * key's committed offset. Maelstrom's clients cause such a commit only by a race.
+   */
+  record CommitLower(int key, long offset) {}
+
   /** The operation that discards a client, so that its thread continues with a new client. */
   record Crash() implements JepsenForm {}
 
@@ -219,8 +226,25 @@ public final class KafkaWorkload implements Workload {
     return switch (step) {
       case 0 -> Optional.of(new Poll());
       case 1 -> Optional.of(drawSend());
+      case 2 -> probesWithLowerCommit && thread == 0 ? findLowerCommit() : Optional.empty();
       default -> Optional.empty();
     };
+  }
+
+  @Override
+  public void provokeWeaknesses() {
+    probesWithLowerCommit = true;
+  }
+
+  /**
+   * Chooses the oldest key that can go back, because no other probe's commit will raise it again.
+   */
+  private Optional<Record> findLowerCommit() {
+    return pollReplies.stream()
+        .flatMap(reply -> reply.batches().stream())
+        .filter(batch -> batch.entries().size() > 1)
+        .findFirst()
+        .map(batch -> new CommitLower(batch.key(), batch.entries().get(0).offset()));
   }
 
   private Send drawSend() {
