@@ -79,16 +79,18 @@ class RealProcessCheckIT {
   }
 
   @Test
-  void evidenceComesBeforeTheVerdictAndIsMarkedAsProvisional() throws Exception {
+  void lossIsShownOnlyAfterTheFullRecovery() throws Exception {
     assertThat(check3c("pass", 1))
-        .containsSubsequence(
-            "Provisional, for 3c", "10 s to recover", "DROPPED", "3c-broadcast FAILED");
+        .containsSubsequence("not converged after 1 s", "3c-broadcast FAILED")
+        .contains("DROPPED")
+        .doesNotContain("Provisional");
   }
 
   @Test
   void nodeThatRepairsOnlyEveryEightSecondsPasses() throws Exception {
     assertThat(check3c("node.every(8, repair)", 0))
-        .containsSubsequence("Provisional, for 3c", "anomaly is gone", "3c-broadcast passed");
+        .containsSubsequence("not converged after 1 s", "3c-broadcast passed")
+        .doesNotContain("Provisional", "DROPPED");
   }
 
   @Test

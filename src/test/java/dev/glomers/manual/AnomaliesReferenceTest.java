@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.session.check.ladder.BroadcastHabits;
+import dev.glomers.session.check.ladder.IdHabits;
 import dev.glomers.simulation.check.HistoryExample;
 import dev.glomers.simulation.evidence.ProtocolViolation.NotReadingStdin;
 import dev.glomers.simulation.workload.Anomaly;
@@ -159,6 +160,7 @@ class AnomaliesReferenceTest {
       case "process broadcast" -> ProcessExample.run("broadcast", example.lines());
       case "node" -> NodeExample.run(example.lines());
       case "handler" -> HandlerExample.run(example.lines());
+      case "check 2" -> List.of(IdHabits.check(example.lines().get(0), directory));
       case "check 3b" -> List.of(BroadcastHabits.check(example.lines().get(0), directory));
       case "report" -> List.of(deafNodeWithReport(example.lines()));
       default -> HistoryExample.run(example.type(), example.lines());

@@ -36,9 +36,7 @@ public final class TestPool implements AutoCloseable {
   /** The rate of client requests, per second, that counts as the load of one more process. */
   private static final int RATE_PER_PROCESS = 100;
 
-  private final int maxLoad =
-      Math.min(MAX_LOAD, LOAD_PER_CORE * Runtime.getRuntime().availableProcessors());
-  private final Semaphore freeLoad = new Semaphore(maxLoad);
+  private final Semaphore freeLoad = new Semaphore(maxLoad());
   private final Semaphore freeProcesses = new Semaphore(MAX_PROCESSES);
 
   /** A test holds this permit while its nodes are starting. */
@@ -82,8 +80,7 @@ public final class TestPool implements AutoCloseable {
     starter.execute(
         () -> {
           try {
-            load.acquire(
-                Math.min(maxLoad, test.nodeCount() + (int) (test.rate() / RATE_PER_PROCESS)));
+            load.acquire(loadOf(test));
             processes.acquire(Math.min(MAX_PROCESSES, test.nodeCount()));
             start.acquire(1);
             threads.execute(runAndRelease);
@@ -92,6 +89,25 @@ public final class TestPool implements AutoCloseable {
           }
         });
     return result;
+  }
+
+  /**
+   * Estimates the seconds for which a test that has not ended will occupy the whole pool.
+   *
+   * @param secondsLeft the time that the test still needs
+   */
+  public static double secondsOfCapacity(OfficialTest test, long secondsLeft) {
+    double ofProcesses = secondsLeft * Math.min(1, (double) test.nodeCount() / MAX_PROCESSES);
+    double ofLoad = Math.min(secondsLeft, test.timeLimit() + 1) * (double) loadOf(test) / maxLoad();
+    return Math.max(ofProcesses, ofLoad);
+  }
+
+  private static int loadOf(OfficialTest test) {
+    return Math.min(maxLoad(), test.nodeCount() + (int) (test.rate() / RATE_PER_PROCESS));
+  }
+
+  private static int maxLoad() {
+    return Math.min(MAX_LOAD, LOAD_PER_CORE * Runtime.getRuntime().availableProcessors());
   }
 
   /** Interrupts the running tests, and waits until their processes have exited. */

@@ -1,9 +1,11 @@
 package dev.glomers.workload.uniqueids;
 
 import static dev.glomers.workload.Certainty.AT_ONCE;
+import static dev.glomers.workload.Certainty.AT_THE_END;
 import static dev.glomers.workload.Gravity.WRONG_DATA;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.simulation.workload.Basis.Advice;
 import dev.glomers.simulation.workload.Basis.Requirement;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.History;
@@ -33,6 +35,19 @@ public final class UniqueIdsChecker implements Checker {
               new Requirement(
                   Source.statement("2"), "Each ID must be unique in the whole cluster."))
           .checkedByMaelstrom()
+          .declare();
+
+  public static final AnomalyKind SMALL_ID_SPACE =
+      ANOMALIES
+          .kind("small-id-space", WRONG_DATA, AT_THE_END)
+          .meaning(
+              "The IDs had no duplicate, but look like random draws from so few values that at least"
+                  + " one official run in 1,000 has one. Only `glomers check` reports this kind.")
+          .basis(
+              new Advice(
+                  Source.statement("2"),
+                  "Build an ID from the node's name and a counter, or from 64 random bits or more.",
+                  "No run of this check had a duplicate."))
           .declare();
 
   @Override

@@ -1,8 +1,5 @@
 package dev.glomers.session.check.ladder;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
@@ -10,8 +7,6 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,14 +57,8 @@ public final class BroadcastHabits implements Challenge {
   /** Returns the anomaly that a check of part 3b explains for a habit, which is given in words. */
   public static Anomaly check(String words, Path directory) throws IOException {
     Habit habit = Habit.valueOf(words.toUpperCase(Locale.ROOT).replace(' ', '_'));
-    PartResult result =
-        new FactoryNodes(node -> new BroadcastHabits(node, habit)).check("3b", directory);
-    Explanation.Headline headline =
-        result.finding().orElseThrow().report().explanation().headline();
-    Anomaly anomaly =
-        AnomalyKinds.named(headline.kind()).toAnomaly(new Evidence.Text(headline.sentence()));
-    assertThat(FactoryNodes.labelOf(result)).isEqualTo(anomaly.isWeakness() ? "WEAK" : "FAILED");
-    return anomaly;
+    return new FactoryNodes(node -> new BroadcastHabits(node, habit))
+        .explainedAnomaly("3b", directory);
   }
 
   @Override

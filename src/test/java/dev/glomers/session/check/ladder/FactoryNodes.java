@@ -1,14 +1,20 @@
 package dev.glomers.session.check.ladder;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.glomers.Suite;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +44,17 @@ public record FactoryNodes(NodeFactory factory, boolean capsRate)
   /** Checks these nodes as {@code glomers check} would, and saves a failure in a directory. */
   public PartResult check(String number, Path directory) throws IOException {
     return check(TestSpec.of(number).build(), this, directory);
+  }
+
+  /** Returns the anomaly that a check of these nodes explains, as a failure or as a weakness. */
+  Anomaly explainedAnomaly(String number, Path directory) throws IOException {
+    PartResult result = check(number, directory);
+    Explanation.Headline headline =
+        result.finding().orElseThrow().report().explanation().headline();
+    Anomaly anomaly =
+        AnomalyKinds.named(headline.kind()).toAnomaly(new Evidence.Text(headline.sentence()));
+    assertThat(labelOf(result)).isEqualTo(anomaly.isWeakness() ? "WEAK" : "FAILED");
+    return anomaly;
   }
 
   static PartResult check(TestSpec spec, NodesUnderTest nodes, Path directory) throws IOException {

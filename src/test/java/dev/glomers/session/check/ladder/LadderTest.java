@@ -222,9 +222,9 @@ class LadderTest {
   void nodesThatExchangeNoMessagesAreStillSearchedForRaces() {
     Ladder ladder =
         new Ladder(Parts.find().get("5a"), /* isSimulated= */ true, /* canBePreempted= */ true);
-    Search search = new Search(Search.Budget.OF_MODULES);
+    Search search = new Search(ladder, Search.Budget.OF_MODULES, Duration.ZERO);
 
-    search.beginLaterRounds(/* usesNetwork= */ false, Duration.ZERO);
+    search.beginLaterRounds(/* usesNetwork= */ false);
 
     assertThat(ladder.conditions().round(2))
         .filteredOn(search::hasBudgetFor)

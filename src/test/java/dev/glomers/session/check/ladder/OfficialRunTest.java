@@ -8,6 +8,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.part.Solution;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.Run;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +66,38 @@ class OfficialRunTest {
     PartResult result = checkRegisters(/* batchSize= */ 1000, /* queueCapacity= */ 700);
 
     assertThat(FactoryNodes.summaryOf(result)).startsWith("the official test ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "3b", "3c"})
+  void cheapOfficialTestRunsWithThirtyUnchangedSeeds(String number) throws IOException {
+    Part part = Parts.find().get(number).with(Map.of(Solution.PROPERTY, "textbook"));
+    Set<Long> seeds = new TreeSet<>();
+    NodesUnderTest.Simulated nodes = (unused, test) -> Simulation.of(part, test);
+
+    try (TrialRunner runner = new TrialRunner(TestSpec.of(number).build(), part, nodes)) {
+      TrialSchedule recording =
+          trial -> {
+            if (trial.test().equals(runner.ladder().lastOfficialTest())) {
+              seeds.add(trial.seed());
+            }
+            return runner.run(trial, Trace.NONE);
+          };
+      FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
+      FailureExplainer explainer = new FailureExplainer(part, runner, files);
+      new LadderClimb(part, runner, recording, explainer, Duration.ZERO).climb();
+    }
+
+    assertThat(seeds).containsAll(LongStream.rangeClosed(1, 30).boxed().toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "3c, 2", "3d, 0", "4, 3", "6c, 0"})
+  void realProcessesRepeatOnlySmallOfficialTestsWithPartitions(String number, int count) {
+    Ladder ladder =
+        new Ladder(Parts.find().get(number), /* isSimulated= */ false, /* canBePreempted= */ false);
+
+    assertThat(ladder.furtherOfficial()).hasSize(count);
   }
 
   @Test

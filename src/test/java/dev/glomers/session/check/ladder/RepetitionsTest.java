@@ -33,6 +33,7 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,6 +83,10 @@ class RepetitionsTest {
     return !isOfficial(attempt) && !isHarder(attempt) && !hasFewerNodes(attempt);
   }
 
+  private static boolean isShortRun(Attempt attempt) {
+    return isSmall(attempt) && attempt.number() == 1 && attempt.seed() < Pursuit.FIRST_SEED;
+  }
+
   @Test
   void lossThatDoesNotRecurAloneIsAWeaknessWhoseRunIsKept() throws IOException {
     PartResult result =
@@ -103,9 +108,60 @@ class RepetitionsTest {
 
   @Test
   void valueThatOnlyAShortRunMissesIsNoWeakness() throws IOException {
-    PartResult result = check(run -> isSmall(run) && run.number() == 1 ? LOSES_A_VALUE : CORRECT);
+    PartResult result = check(run -> isShortRun(run) ? LOSES_A_VALUE : CORRECT);
 
     assertThat(labelOf(result)).isEqualTo("PASSED");
+  }
+
+  @Test
+  void lossThatOneShortRunHadIsPursuedUntilItRecurs() throws IOException {
+    PartResult result =
+        check(
+            run ->
+                isShortRun(run) || run.seed() == Pursuit.FIRST_SEED + 5 ? LOSES_A_VALUE : CORRECT);
+
+    assertThat(summaryOf(result)).startsWith("a small test").contains("fails");
+  }
+
+  @Test
+  void nodesWithoutASymptomAreNotPursued() throws IOException {
+    ScriptedProcesses nodes = new ScriptedProcesses(run -> CORRECT);
+
+    check3b(nodes);
+
+    assertThat(nodes.finishedRuns()).allMatch(run -> run.attempt().seed() < Pursuit.FIRST_SEED);
+  }
+
+  @Test
+  void symptomThatTheRecoveryMayCureGetsOneLineAndNoTrace() throws IOException {
+    assertThat(evidenceOfShortRuns(LOSES_A_VALUE))
+        .containsExactly("3b-broadcast: the nodes have not converged after 1 s, so they get 10 s.");
+  }
+
+  @Test
+  void onlyWrongDataOfTheOfficialNumberOfNodesIsShownBeforeTheVerdict() throws IOException {
+    assertThat(String.join("\n", evidenceOfShortRuns(INVENTS_A_VALUE)))
+        .containsOnlyOnce("Provisional")
+        .contains("read_ok");
+    assertThat(evidenceOfShortRuns(INVENTS_A_VALUE, /* testCount= */ 1)).isEmpty();
+  }
+
+  private List<String> evidenceOfShortRuns(Behavior behavior) throws IOException {
+    return evidenceOfShortRuns(behavior, Integer.MAX_VALUE);
+  }
+
+  /** Returns the lines that the user sees of the short runs of the first small tests. */
+  private List<String> evidenceOfShortRuns(Behavior behavior, int testCount) throws IOException {
+    Part part = Parts.find().get("3b");
+    List<String> lines = new ArrayList<>();
+    ProvisionalEvidence evidence = new ProvisionalEvidence(part, lines::add);
+    NodesUnderTest nodes = new ScriptedProcesses(run -> behavior);
+    try (TrialRunner runner = new TrialRunner(TestSpec.of("3b").build(), part, nodes)) {
+      for (Trial trial : runner.ladder().small().stream().limit(testCount).toList()) {
+        evidence.showOnce(runner.runShort(trial, Trace.NONE), runner.ladder());
+      }
+    }
+    return lines;
   }
 
   @Test
@@ -129,7 +185,7 @@ class RepetitionsTest {
     NodesUnderTest nodes = new ScriptedProcesses(run -> INVENTS_A_VALUE);
     try (TrialRunner runner = new TrialRunner(TestSpec.of("3b").build(), part, nodes)) {
       TrialSchedule withOfficialRunBeside =
-          (trial, progress) -> {
+          trial -> {
             runner.run(runner.ladder().official().get(0), Trace.NONE);
             throw new UserError("this machine is busy");
           };

@@ -315,7 +315,8 @@ class VerdictsTest {
                         .orElseThrow()
                         .name()));
 
-    assertThat(pass.basis()).matches("\\d+ runs, with partitions of up to 2\\d s");
+    assertThat(pass.basis())
+        .matches("\\d+ runs, 3[01] of them official, with partitions of up to 2\\d s");
   }
 
   @Test

@@ -21,6 +21,7 @@ import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.text.Notice;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.set.SetChecker;
+import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -43,15 +44,16 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
           CommonAnomalies.BLOCKED,
           CommonAnomalies.STORM,
           SetChecker.SLOW_SPREAD,
-          SetChecker.REMOTE_READ);
+          SetChecker.REMOTE_READ,
+          UniqueIdsChecker.SMALL_ID_SPACE);
 
   /** Explains the broken rule or the exceeded limit of a trial, and otherwise its weakness. */
   Finding explain(Outcome outcome, String summary) {
     try {
       FailureReport report =
           isWorthShrinking(outcome) ? shrinkAndExplain(outcome) : explainAsItRan(outcome);
-      if (StormGuard.hasEnded(outcome.run()) || runner.busyLoop().isPresent()) {
-        report = report.withoutCommands(); // The command simulate has no defense against a loop.
+      if (!canCommandShow(outcome)) {
+        report = report.withoutCommands();
       }
       Optional<Path> runFiles = Optional.empty();
       if (outcome.realRun().isPresent()) {
@@ -82,6 +84,21 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
           Optional.empty(),
           Optional.empty());
     }
+  }
+
+  /**
+   * The command {@code simulate} has no defense against a loop. No other command looks at the space
+   * of the IDs, or provokes the weaknesses of real processes.
+   */
+  private boolean canCommandShow(Outcome outcome) {
+    boolean mayBeProvoked =
+        !runner.isSimulated()
+            && runner.ladder().isOfficial(outcome.trial())
+            && !outcome.hasFailed();
+    return !StormGuard.hasEnded(outcome.run())
+        && runner.busyLoop().isEmpty()
+        && !mayBeProvoked
+        && outcome.run().anomalies().stream().noneMatch(UniqueIdsChecker.SMALL_ID_SPACE::matches);
   }
 
   private static Optional<StderrExcerpt> crashOf(Run run) {

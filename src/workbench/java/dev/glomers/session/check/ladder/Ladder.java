@@ -34,6 +34,15 @@ public final class Ladder {
   /** A trial that lasts no longer than this can be repeated without making the user wait. */
   static final int SHORT_TRIAL_SECONDS = 3;
 
+  /** A bug of one run in ten shows in this many runs with a chance of 1 - 0.9^30, or 96 %. */
+  static final int OFFICIAL_SEEDS = 30;
+
+  /** A check repeats no official test with more operations, because each run takes too long. */
+  private static final int MAX_OPERATIONS_TO_REPEAT = 2000;
+
+  /** The further official runs of real processes may together have this number of nodes. */
+  private static final int NODES_OF_FURTHER_RUNS = 10;
+
   private final Part part;
   private final boolean isSimulated;
   private final boolean canBePreempted;
@@ -85,6 +94,10 @@ public final class Ladder {
   /** Returns the index in {@link Part#tests} of a trial's test, or -1 if it is none of those. */
   int indexInPart(OfficialTest test) {
     return official.stream().limit(part.tests().size()).map(Trial::test).toList().indexOf(test);
+  }
+
+  boolean isOfficial(Trial trial) {
+    return official.stream().anyMatch(each -> each.test().equals(trial.test()));
   }
 
   OfficialTest lastOfficialTest() {
@@ -159,6 +172,30 @@ public final class Ladder {
 
   List<Trial> official() {
     return List.copyOf(official);
+  }
+
+  /**
+   * Returns further runs of the last official test, whose seeds nobody has chosen. The {@link
+   * Search} decides how many of them a simulation can afford. Real processes get only the runs that
+   * fit beside the first, and only if partitions make those runs differ.
+   */
+  List<Trial> furtherOfficial() {
+    Trial first = official.get(official.size() - 1);
+    OfficialTest test = first.test();
+    if (first.plannedOperations() > MAX_OPERATIONS_TO_REPEAT
+        || (!isSimulated && test.nemesis().isEmpty())) {
+      return List.of();
+    }
+    return Trial.withSeeds(first.description(), test, OFFICIAL_SEEDS).stream()
+        .filter(trial -> !trial.equals(first))
+        .limit(isSimulated ? OFFICIAL_SEEDS : NODES_OF_FURTHER_RUNS / test.nodeCount())
+        .toList();
+  }
+
+  /** Returns whether a trial is so large that its simulation should end at the first violation. */
+  boolean shouldEndEarly(Trial trial) {
+    return official.contains(trial)
+        || trial.plannedOperations() > official.get(0).plannedOperations();
   }
 
   /** Returns whether a trial is judged by its latency, which other runs beside it would distort. */

@@ -45,11 +45,16 @@ public final class LadderClimb {
   private final Ladder ladder;
   private final HarderTests harderTests;
 
-  /** The time for which the user wants the search to go on. */
-  private final Duration searchTime;
-
   private final Search search;
   private final HandlerFailures handlerFailures = new HandlerFailures();
+
+  /** The first run of each official test that has passed. */
+  private final List<Outcome> official = new ArrayList<>();
+
+  /** The trials that the {@link Pursuit} asks for once the small tests have passed. */
+  private List<Trial> pursuitTrials = List.of();
+
+  private List<Outcome> harderFailures = List.of();
 
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
   private final Map<String, Outcome> weakOutcomes = new LinkedHashMap<>();
@@ -71,7 +76,6 @@ public final class LadderClimb {
       TrialSchedule schedule,
       FailureExplainer explainer,
       Duration searchTime) {
-    this.searchTime = searchTime;
     this.schedule = schedule;
     this.part = part;
     this.runner = runner;
@@ -79,7 +83,7 @@ public final class LadderClimb {
     ladder = runner.ladder();
     unconfirmedRuns = runner.unconfirmedRuns();
     harderTests = new HarderTests(ladder);
-    search = new Search(runner.searchBudget());
+    search = new Search(ladder, runner.searchBudget(), searchTime);
   }
 
   /**
@@ -108,69 +112,153 @@ public final class LadderClimb {
    * @throws UserError if a test that is no harder than the official test allows no verdict
    */
   PartResult climb() throws IOException {
-    try {
-      return climbUntilFailure();
+    Optional<Outcome> failure;
+    try (Progress bar = Progress.start(part.name())) {
+      bar.follow(runner.progress()::position);
+      failure = findFailure();
     } catch (UserError noVerdict) {
       Tasks.throwIfCanceled();
-      return endRunsAndFindWrongData().map(this::toFailure).orElseThrow(() -> noVerdict);
+      failure = Optional.of(endRunsAndFindWrongData().orElseThrow(() -> noVerdict));
     }
+    return failure.isPresent() ? toFailure(failure.get()) : toPass();
   }
 
-  private PartResult climbUntilFailure() throws IOException {
-    // The simulator's small tests include the long partition, for which real processes need as long
-    // as for the official test.
-    List<Trial> besideOfficial =
-        runner.isSimulated() ? List.of() : ladder.conditions().longPartition();
-    // Trials start in this order. The first gives the quickest failure, and the official ones last
-    // longest.
-    schedule.announce(ladder.small().subList(0, 1));
-    if (ladder.official().stream().noneMatch(ladder::limitsLatency)) {
-      schedule.announce(ladder.official());
-      schedule.announce(besideOfficial);
-    }
-    schedule.announce(ladder.small());
-    Optional<Outcome> failure = findFirstFailure(ladder.small());
-    if (failure.isPresent()) {
-      return toFailure(failure.get());
-    }
-    List<Outcome> official = new ArrayList<>();
-    for (Trial trial : ladder.official()) {
-      if (!ladder.limitsLatency(trial)) {
-        schedule.announce(List.of(trial));
-        schedule.announce(besideOfficial);
-        // The nodes probably talk to the same peers and stores in the official test.
-        announceHarder(harderTests.trials(latestTranscript));
-      }
-      Outcome outcome = await(trial);
-      if (outcome.hasFailed()) {
-        return toFailure(outcome);
-      }
-      noteWeakness(outcome);
-      official.add(outcome);
-    }
-    noteCaveats(official);
-    failure = findFirstFailure(besideOfficial);
+  private Optional<Outcome> findFailure() throws IOException {
+    expectTrials();
+    Optional<Outcome> failure = runSmallTests();
     if (failure.isEmpty()) {
-      failure = searchLaterRounds(official.get(0).run().serverMessages() > 0);
+      failure = runOfficialTests();
     }
-    if (failure.isPresent()) {
-      return toFailure(failure.get());
+    if (failure.isEmpty()) {
+      failure = findFirstFailure(longPartition());
     }
-    List<Outcome> harderFailures =
-        findFailureOfEachTest(harderTests.trials(official.get(0).transcript()));
-    if (runner.isSimulated()) {
-      failure =
-          findFirstFailure(
-              harderFailures.stream()
-                  .map(Outcome::trial)
-                  .map(harderTests::withoutHardship)
-                  .toList());
+    if (failure.isEmpty()) {
+      failure = findFirstFailure(pursuitTrials);
+    }
+    if (failure.isEmpty()) {
+      failure = pursueRandomIds();
+    }
+    if (failure.isEmpty()) {
+      failure = searchOfficialSeeds();
+    }
+    if (failure.isEmpty()) {
+      failure = searchLaterRounds();
+    }
+    if (failure.isEmpty()) {
+      failure = runHarderTests();
     }
     if (failure.isEmpty()) {
       repeatRunsWithFewerNodes();
       failure = endRunsAndFindWrongData();
     }
-    return failure.isPresent() ? toFailure(failure.get()) : toPass(official, harderFailures);
+    return failure;
+  }
+
+  /** Tells the progress bar the trials that a passing part needs, as far as they are known. */
+  private void expectTrials() {
+    PartProgress progress = runner.progress();
+    progress.expect(ladder.small());
+    for (Trial trial : ladder.official()) {
+      if (ladder.limitsLatency(trial)) {
+        progress.expectAfterwards(List.of(trial));
+        progress.expectAfterwards(List.of());
+      }
+    }
+    progress.expect(ladder.official());
+    progress.expect(longPartition());
+    progress.expect(harderTests.trials(latestTranscript));
+  }
+
+  /**
+   * The simulator's small tests include the long partition, for which real processes need as long
+   * as for the official test.
+   */
+  private List<Trial> longPartition() {
+    return runner.isSimulated() ? List.of() : ladder.conditions().longPartition();
+  }
+
+  private Optional<Outcome> runSmallTests() throws IOException {
+    // Trials start in this order. The first gives the quickest failure, and the official ones last
+    // longest.
+    schedule.announce(ladder.small().subList(0, 1));
+    boolean mayRunBeside = ladder.official().stream().noneMatch(ladder::limitsLatency);
+    if (mayRunBeside) {
+      schedule.announce(ladder.official());
+      schedule.announce(longPartition());
+    }
+    schedule.announce(ladder.small());
+    if (mayRunBeside) {
+      schedule.announce(ladder.furtherOfficial());
+    }
+    Optional<Outcome> failure = findFirstFailure(ladder.small());
+    pursuitTrials = runner.pursuit().trials();
+    runner.progress().expect(pursuitTrials);
+    runner.progress().expect(harderTests.trials(latestTranscript));
+    return failure;
+  }
+
+  private Optional<Outcome> runOfficialTests() throws IOException {
+    for (Trial trial : ladder.official()) {
+      if (!ladder.limitsLatency(trial)) {
+        schedule.announce(List.of(trial));
+        schedule.announce(longPartition());
+        schedule.announceFullRuns(pursuitTrials);
+        // The nodes probably talk to the same peers and stores in the official test.
+        announceHarder(harderTests.trials(latestTranscript));
+      }
+      Outcome outcome = await(trial);
+      if (outcome.hasFailed()) {
+        return Optional.of(outcome);
+      }
+      noteWeakness(outcome);
+      official.add(outcome);
+    }
+    noteCaveats();
+    schedule.announceFullRuns(pursuitTrials);
+    return Optional.empty();
+  }
+
+  private Optional<Outcome> pursueRandomIds() throws IOException {
+    Optional<RandomIds> suspicion = RandomIds.findIn(official.get(0));
+    if (suspicion.isEmpty()) {
+      return Optional.empty();
+    }
+    Outcome next = await(suspicion.get().nextTrial(runner.searchBudget().maxIds()));
+    // The official test has less load, so only a duplicate counts.
+    if (BusyMachine.hasWrongData(next.run())) {
+      return Optional.of(next);
+    }
+    suspicion.get().weaknessAfter(next).ifPresent(this::noteWeakness);
+    return Optional.empty();
+  }
+
+  /**
+   * Runs further seeds of the official test. Limits and advice describe a typical run, and not the
+   * worst of many, so only a broken rule and wrong or missing data count here.
+   */
+  private Optional<Outcome> searchOfficialSeeds() throws IOException {
+    search.beginOfficialSeeds();
+    for (Trial trial : ladder.furtherOfficial()) {
+      if (!search.hasBudgetForOfficialRun()) {
+        break;
+      }
+      Outcome outcome = await(trial);
+      if (outcome.isIncorrect()) {
+        return Optional.of(outcome);
+      }
+      noteWeakness(outcome.withOnly(UnconfirmedRuns::isWrongOrMissingData));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a failure only if a harder test of simulated nodes fails without its hardship too. */
+  private Optional<Outcome> runHarderTests() throws IOException {
+    harderFailures = findFailureOfEachTest(harderTests.trials(official.get(0).transcript()));
+    if (!runner.isSimulated()) {
+      return Optional.empty();
+    }
+    return findFirstFailure(
+        harderFailures.stream().map(Outcome::trial).map(harderTests::withoutHardship).toList());
   }
 
   private void announceHarder(List<Trial> trials) {
@@ -209,15 +297,11 @@ public final class LadderClimb {
         .findFirst();
   }
 
-  /**
-   * Runs further rounds of the part's conditions until one fails.
-   *
-   * @param nodesCommunicate whether the nodes talk to each other or to a store. Otherwise the
-   *     network cannot affect them in a way that the first round has not tried.
-   */
-  private Optional<Outcome> searchLaterRounds(boolean nodesCommunicate) throws IOException {
+  /** Runs further rounds of the part's conditions until one fails. */
+  private Optional<Outcome> searchLaterRounds() throws IOException {
     Conditions conditions = ladder.conditions();
-    search.beginLaterRounds(nodesCommunicate, searchTime);
+    // Nodes that talk to no peer or store have met all that the network can do in the first round.
+    search.beginLaterRounds(/* usesNetwork= */ official.get(0).run().serverMessages() > 0);
     Optional<Outcome> failure = Optional.empty();
     for (long round = 1; failure.isEmpty(); round++) {
       List<Trial> trials = conditions.round(round).stream().filter(search::hasBudgetFor).toList();
@@ -227,6 +311,7 @@ public final class LadderClimb {
       schedule.announce(trials);
       failure = findFirstFailure(trials);
     }
+    search.end();
     return failure;
   }
 
@@ -281,7 +366,7 @@ public final class LadderClimb {
   }
 
   /** Explains one weakness of a part that has passed, if it has any, and names the others. */
-  private PartResult toPass(List<Outcome> official, List<Outcome> harderFailures) {
+  private PartResult toPass() {
     runner.busyLoop().ifPresent(loop -> weakOutcomes.put(CommonAnomalies.BUSY_LOOP.name(), loop));
     // A weakness that another test has shown is no rare bug, and has its own report.
     List<Outcome> unconfirmed =
@@ -350,7 +435,7 @@ public final class LadderClimb {
             : " shows a weakness");
   }
 
-  private void noteCaveats(List<Outcome> official) {
+  private void noteCaveats() {
     for (Outcome outcome : official) {
       caveats.addAll(outcome.sweep().caveats());
       OfficialAdvice.describeNarrowMargin(outcome.run().measured(), outcome.sweep().limits())
@@ -451,14 +536,13 @@ public final class LadderClimb {
   }
 
   private Outcome awaitOnce(Trial trial) throws IOException {
-    try (Progress progress = Progress.start(part.name())) {
-      Outcome outcome = schedule.await(trial, progress);
-      latestTranscript = outcome.transcript();
-      search.count(outcome);
-      if (runner.runsBeans() && !ladder.hasFewerNodes(trial)) {
-        handlerFailures.count(outcome.transcript());
-      }
-      return outcome;
+    runner.progress().await(trial, search.workLeft(), search.extraTimeLeft());
+    Outcome outcome = schedule.await(trial);
+    latestTranscript = outcome.transcript();
+    search.count(outcome);
+    if (runner.runsBeans() && !ladder.hasFewerNodes(trial)) {
+      handlerFailures.count(outcome.transcript());
     }
+    return outcome;
   }
 }

@@ -7,7 +7,7 @@ import dev.glomers.simulation.fault.FirstPartition;
 import java.util.Comparator;
 import java.util.stream.LongStream;
 
-/** Chooses the one run that a check makes of an official test. */
+/** Chooses the first run that a check makes of an official test. */
 public final class OfficialRun {
   /**
    * Maelstrom's logs show up to 790 ms from the launch of 25 nodes to the first operation, and less

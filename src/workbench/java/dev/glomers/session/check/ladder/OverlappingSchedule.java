@@ -1,7 +1,5 @@
 package dev.glomers.session.check.ladder;
 
-import dev.glomers.output.terminal.Progress;
-import dev.glomers.session.RunProgress;
 import dev.glomers.session.TestPool;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.nodes.BusyMachine;
@@ -11,11 +9,13 @@ import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A small or harder trial first has a {@link ShortRun}, which ends a second after its last
  * operation. If that run cannot decide the trial, the trial runs again with its full recovery time,
- * and the user meanwhile sees the short run's anomaly as provisional evidence. No run reads from
- * its nodes during its recovery, so a read can never repair what a later read would have missed.
+ * and {@link ProvisionalEvidence} meanwhile tells the user why. No run reads from its nodes during
+ * its recovery, so a read can never repair what a later read would have missed.
  *
  * <p>The trials compete for the processors, which a test of Maelstrom has to itself. A trial whose
  * nodes have missed a deadline therefore runs again alone, and that run is the trial's outcome. If
@@ -41,6 +41,7 @@ final class OverlappingSchedule implements TrialSchedule {
   private final ProvisionalEvidence evidence;
 
   private final Map<Trial, Attempts> attemptsByTrial = new LinkedHashMap<>();
+  private final Set<Trial> trialsWithoutShortRun = new HashSet<>();
   private TestPool pool = new TestPool();
 
   OverlappingSchedule(TrialRunner runner, ProvisionalEvidence evidence) {
@@ -54,27 +55,29 @@ final class OverlappingSchedule implements TrialSchedule {
   }
 
   @Override
-  public Outcome await(Trial trial, Progress progress) throws IOException {
+  public void announceFullRuns(List<Trial> trials) {
+    trialsWithoutShortRun.addAll(trials);
+    announce(trials);
+  }
+
+  @Override
+  public Outcome await(Trial trial) throws IOException {
     Outcome outcome =
-        runner.ladder().limitsLatency(trial)
-            ? runAlone(trial, progress)
-            : runBesideOthers(trial, progress);
+        runner.ladder().limitsLatency(trial) ? runAlone(trial) : runBesideOthers(trial);
     attemptsByTrial.remove(trial); // A long search would otherwise keep every run.
     runner.requireStartedProgram(outcome);
-    evidence.resolve(outcome);
     return outcome;
   }
 
-  private Outcome runBesideOthers(Trial trial, Progress progress) throws IOException {
+  private Outcome runBesideOthers(Trial trial) throws IOException {
     Attempts attempts = attemptsByTrial.computeIfAbsent(trial, Attempts::new);
-    progress.follow(() -> attempts.position.describe().after(trial.description()));
     while (!attempts.awaitDecision()) {
       attemptsByTrial.values().forEach(Attempts::advance);
       if (attempts.fullRun != null) {
         showFirstEvidence();
       }
       if (attempts.finishedShortRun().filter(OverlappingSchedule::hasMissedDeadline).isPresent()) {
-        return runAlone(trial, progress); // The full run would probably miss it too.
+        return runAlone(trial); // The full run would probably miss it too.
       }
     }
     Outcome outcome = Tasks.await(attempts.latestRun());
@@ -82,7 +85,7 @@ final class OverlappingSchedule implements TrialSchedule {
       return outcome;
     }
     showFirstEvidence();
-    Outcome alone = runAlone(trial, progress);
+    Outcome alone = runAlone(trial);
     boolean isKeptForReport =
         outcome.run().anomalies().stream().anyMatch(UnconfirmedRuns::isWrongOrMissingData);
     if (outcome.isIncorrect()
@@ -101,7 +104,7 @@ final class OverlappingSchedule implements TrialSchedule {
   }
 
   /** Stops all unfinished trials, runs one trial, and then starts the stopped trials again. */
-  private Outcome runAlone(Trial trial, Progress progress) throws IOException {
+  private Outcome runAlone(Trial trial) throws IOException {
     attemptsByTrial.remove(trial);
     attemptsByTrial.values().forEach(Attempts::advance); // A short run may have decided its trial.
     List<Trial> unfinished =
@@ -113,9 +116,7 @@ final class OverlappingSchedule implements TrialSchedule {
     pool.close();
     pool = new TestPool();
 
-    RunProgress position = new RunProgress(trial.test(), System::nanoTime);
-    progress.follow(() -> position.describe().after(trial.description() + ", alone"));
-    Outcome outcome = runner.run(trial, position);
+    Outcome outcome = runner.run(trial, Trace.NONE);
     Optional<String> excuse = BusyMachine.blame(outcome.run(), outcome.sweep().limits());
     if (excuse.isPresent()) {
       throw new UserError(excuse.get());
@@ -125,11 +126,11 @@ final class OverlappingSchedule implements TrialSchedule {
   }
 
   private void showFirstEvidence() {
-    attemptsByTrial.values().stream()
-        .flatMap(attempts -> attempts.finishedShortRun().stream())
-        .filter(Outcome::isIncorrect)
-        .findFirst()
-        .ifPresent(evidence::showOnce);
+    for (Attempts attempts : attemptsByTrial.values()) {
+      attempts
+          .finishedShortRun()
+          .ifPresent(shortRun -> evidence.showOnce(shortRun, runner.ladder()));
+    }
   }
 
   @Override
@@ -147,28 +148,20 @@ final class OverlappingSchedule implements TrialSchedule {
     /** Whether the short run has ended, and has decided the trial. */
     private boolean isDecided;
 
-    /** The progress of the latest run. The thread that draws the progress reads this field. */
-    private volatile RunProgress position;
-
     Attempts(Trial trial) {
       this.trial = trial;
-      position = new RunProgress(trial.test(), System::nanoTime);
-      if (runner.ladder().isLong(trial)) {
+      if (runner.ladder().isLong(trial) || trialsWithoutShortRun.contains(trial)) {
         shortRun = null;
         startFullRun();
       } else {
-        Trace ofShortRun = Trace.all(position, watcher);
         shortRun =
             pool.submit(
-                trial.test(), listener -> runner.runShort(trial, Trace.all(listener, ofShortRun)));
+                trial.test(), listener -> runner.runShort(trial, Trace.all(listener, watcher)));
       }
     }
 
     private void startFullRun() {
-      RunProgress ofFullRun = new RunProgress(trial.test(), System::nanoTime);
-      position = ofFullRun;
-      fullRun =
-          pool.submit(trial.test(), listener -> runner.run(trial, Trace.all(listener, ofFullRun)));
+      fullRun = pool.submit(trial.test(), listener -> runner.run(trial, listener));
     }
 
     /** Starts the full run as soon as it is clear that the short run will not do. */

@@ -6,10 +6,10 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.check.ladder.Trial.Outcome;
+import dev.glomers.session.nodes.BusyMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows an anomaly of one part before it counts, so that the user need not wait for the verdict.
@@ -21,8 +21,8 @@ public final class ProvisionalEvidence {
   private final Part part;
   private final Consumer<String> out;
 
-  /** The trial whose evidence has been shown, if any. */
-  private @Nullable Trial shown;
+  private boolean hasShownTrace;
+  private boolean hasShownWait;
 
   /**
    * Creates the display for one part.
@@ -34,29 +34,28 @@ public final class ProvisionalEvidence {
     this.out = out;
   }
 
-  /** Shows the anomaly of a {@link ShortRun}, unless such an anomaly has been shown before. */
-  void showOnce(Outcome shortRun) {
-    if (shown != null) {
+  /**
+   * Tells the user about the anomaly of a {@link ShortRun}. Only wrong data that will fail the part
+   * gets its trace, because a correct node can have any other anomaly in such a run.
+   */
+  void showOnce(Outcome shortRun, Ladder ladder) {
+    if (hasShownTrace || !shortRun.isIncorrect() || !ladder.small().contains(shortRun.trial())) {
       return;
     }
-    Trial trial = shortRun.trial();
-    shown = trial;
-    String status =
-        ShortRun.isCertainFailure(shortRun)
-            ? "%s has this anomaly. Further runs have to confirm it.".formatted(trial.description())
-            : ("%d s after %s, the nodes had this anomaly. That test now runs again, and gives them"
-                    + " %.0f s to recover.")
-                .formatted(
-                    ShortRun.RECOVERY.toSeconds(),
-                    trial.description(),
-                    trial.test().get(TestOption.RECOVERY));
-    show(status, FailureExplainer.explainAsItRan(shortRun).explanation());
-  }
-
-  /** Withdraws the evidence if its own trial has now passed. */
-  void resolve(Outcome outcome) {
-    if (outcome.trial().equals(shown) && !outcome.hasFailed()) {
-      print("%s: in the full run, the provisional anomaly is gone.".formatted(part));
+    if (BusyMachine.hasWrongData(shortRun.run()) && !ladder.hasFewerNodes(shortRun.trial())) {
+      hasShownTrace = true;
+      show(
+          "%s has wrong data. The tests before it have to end first."
+              .formatted(shortRun.trial().description()),
+          FailureExplainer.explainAsItRan(shortRun).explanation());
+    } else if (!hasShownWait && !ShortRun.isCertainFailure(shortRun)) {
+      hasShownWait = true;
+      print(
+          "%s: the nodes have not converged after %d s, so they get %.0f s."
+              .formatted(
+                  part,
+                  ShortRun.RECOVERY.toSeconds(),
+                  shortRun.trial().test().get(TestOption.RECOVERY)));
     }
   }
 

@@ -5,40 +5,69 @@ import dev.glomers.session.check.ladder.Trial.Outcome;
 import java.time.Duration;
 
 /**
- * Keeps count of the runs on which the verdict of one part rests, and decides when the search of
- * its {@link Conditions} has done enough.
+ * Keeps count of the runs on which the verdict of one part rests, and decides when the search for
+ * rare bugs has done enough. The search has two phases: further seeds of the official test, and
+ * then the later rounds of the part's {@link Conditions}.
  *
  * <p>The usual search counts its work in messages, and not in seconds, so that the same nodes get
  * the same verdict on every machine. Only the time that a user adds is real time.
  */
 final class Search {
   /**
-   * The size of the later rounds.
+   * The size of the search.
    *
-   * @param networkWork the number of messages for the trials that vary the network
+   * @param officialWork the number of messages for further seeds of the official test
+   * @param networkWork the number of messages for the trials that vary the network. The official
+   *     seeds take up to half of it away, and then replace the trials with partitions.
    * @param raceWork the number of messages for the trials that look for a race inside a node
    * @param workPerNode the number of messages that cost as much as starting a node
+   * @param maxIds the number of IDs that the nodes can issue within a few seconds
    */
-  record Budget(long networkWork, long raceWork, int workPerNode) {
-    /** This is about as much as the official test of part 6 takes. */
-    static final Budget OF_BEANS = new Budget(60_000, 0, 20);
+  record Budget(long officialWork, long networkWork, long raceWork, int workPerNode, int maxIds) {
+    /** Thirty official runs of the textbook's counter just fit. */
+    static final Budget OF_BEANS = new Budget(400_000, 60_000, 0, 20, 200_000);
 
-    /** A module needs several times as long for a message. */
-    static final Budget OF_MODULES = new Budget(22_000, 12_000, 60);
+    /** A module needs many times as long for a message. */
+    static final Budget OF_MODULES = new Budget(12_000, 22_000, 12_000, 60, 30_000);
 
-    /** Each round of real processes lasts half a minute, so the user has to ask for them. */
-    static final Budget OF_PROCESSES = new Budget(0, 0, 0);
+    /**
+     * The {@link Ladder} limits the official runs of real processes. Each later round lasts half a
+     * minute, so the user has to ask for those.
+     */
+    static final Budget OF_PROCESSES = new Budget(Integer.MAX_VALUE, 0, 0, 0, 150_000);
   }
 
+  private enum Phase {
+    NOT_BEGUN,
+    OFFICIAL_SEEDS,
+    LATER_ROUNDS,
+    ENDED
+  }
+
+  private final Ladder ladder;
   private final Budget budget;
+
+  /** The time for which the user wants the later rounds to last at least. */
+  private final Duration extraTime;
+
+  private Phase phase = Phase.NOT_BEGUN;
   private int runCount;
+  private int officialRunCount;
   private long longestPartitionNanos;
+  private long workOfLastOfficialRun;
+  private long officialWorkLeft;
   private long networkWorkLeft;
   private long raceWorkLeft;
+  private boolean hasRunOfficialSeeds;
   private long deadlineNanos;
 
-  Search(Budget budget) {
+  Search(Ladder ladder, Budget budget, Duration extraTime) {
+    this.ladder = ladder;
     this.budget = budget;
+    this.extraTime = extraTime;
+    officialWorkLeft = ladder.furtherOfficial().isEmpty() ? 0 : budget.officialWork();
+    networkWorkLeft = budget.networkWork();
+    raceWorkLeft = budget.raceWork();
   }
 
   /** Counts a run of any test. */
@@ -46,9 +75,17 @@ final class Search {
     runCount++;
     long work =
         outcome.run().messages() + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
-    if (outcome.trial().looksForRace()) {
+    if (ladder.isOfficial(outcome.trial())) {
+      officialRunCount++;
+      workOfLastOfficialRun = work;
+    }
+    if (phase == Phase.OFFICIAL_SEEDS) {
+      hasRunOfficialSeeds = true;
+      officialWorkLeft -= work;
+      networkWorkLeft = Math.max(budget.networkWork() / 2, networkWorkLeft - work);
+    } else if (phase == Phase.LATER_ROUNDS && outcome.trial().looksForRace()) {
       raceWorkLeft -= work;
-    } else {
+    } else if (phase == Phase.LATER_ROUNDS) {
       networkWorkLeft -= work;
     }
     long startNanos = 0;
@@ -61,26 +98,64 @@ final class Search {
     }
   }
 
+  void beginOfficialSeeds() {
+    phase = Phase.OFFICIAL_SEEDS;
+  }
+
+  boolean hasBudgetForOfficialRun() {
+    return workOfLastOfficialRun <= officialWorkLeft;
+  }
+
   /**
    * Begins the later rounds.
    *
    * @param usesNetwork whether the nodes send messages to each other or to a store
-   * @param extraTime the time for which the user wants the search to last at least
    */
-  void beginLaterRounds(boolean usesNetwork, Duration extraTime) {
-    networkWorkLeft = usesNetwork ? budget.networkWork() : 0;
-    raceWorkLeft = budget.raceWork();
+  void beginLaterRounds(boolean usesNetwork) {
+    phase = Phase.LATER_ROUNDS;
+    officialWorkLeft = 0;
+    if (!usesNetwork) {
+      networkWorkLeft = 0;
+    }
     deadlineNanos = System.nanoTime() + extraTime.toNanos();
   }
 
+  /** Returns whether the later rounds should run a trial. */
   boolean hasBudgetFor(Trial trial) {
     long workLeft = trial.looksForRace() ? raceWorkLeft : networkWorkLeft;
-    return workLeft > 0 || System.nanoTime() - deadlineNanos < 0;
+    boolean isReplaced = hasRunOfficialSeeds && trial.hasPartitions();
+    return (workLeft > 0 && !isReplaced) || System.nanoTime() - deadlineNanos < 0;
   }
 
-  /** Returns a phrase such as {@code 57 runs, with partitions of up to 20 s}. */
+  void end() {
+    phase = Phase.ENDED;
+  }
+
+  /** Returns the number of messages that the search may still simulate. */
+  long workLeft() {
+    long raceWork = ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0;
+    return phase == Phase.ENDED
+        ? 0
+        : Math.max(0, officialWorkLeft) + Math.max(0, networkWorkLeft) + raceWork;
+  }
+
+  /** Returns the rest of the time that the user has added. */
+  Duration extraTimeLeft() {
+    return switch (phase) {
+      case NOT_BEGUN, OFFICIAL_SEEDS -> extraTime;
+      case LATER_ROUNDS -> Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
+      case ENDED -> Duration.ZERO;
+    };
+  }
+
+  /**
+   * Returns a phrase such as {@code 57 runs, 31 of them official, with partitions of up to 20 s}.
+   */
   String describe() {
     String runs = "%,d runs".formatted(runCount);
+    if (hasRunOfficialSeeds) {
+      runs += ", %d of them official".formatted(officialRunCount);
+    }
     return longestPartitionNanos == 0
         ? runs
         : "%s, with partitions of up to %.0f s".formatted(runs, longestPartitionNanos / 1e9);

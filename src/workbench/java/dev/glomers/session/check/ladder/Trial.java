@@ -31,6 +31,15 @@ record Trial(String description, OfficialTest test, long seed) {
     return test.nemesis().stream().anyMatch(id -> Fault.withId(id).orElseThrow().preemptsThreads());
   }
 
+  boolean hasPartitions() {
+    return test.nemesis().contains(Fault.PARTITION.id());
+  }
+
+  /** Returns the number of operations that the clients make if the nodes keep up with them. */
+  double plannedOperations() {
+    return test.rate() * test.timeLimit();
+  }
+
   /** Returns the trials of one test with the seeds from 1 to {@code count}. */
   static List<Trial> withSeeds(String description, OfficialTest test, int count) {
     return LongStream.rangeClosed(1, count)

@@ -66,6 +66,8 @@ final class TrialRunner implements AutoCloseable {
   private final Ladder ladder;
   private final TrialJudge judge;
   private final UnconfirmedRuns unconfirmedRuns = new UnconfirmedRuns();
+  private final Pursuit pursuit;
+  private final PartProgress progress;
 
   /** Owns the logs of real processes. */
   private final CleanupScope scope;
@@ -87,6 +89,8 @@ final class TrialRunner implements AutoCloseable {
             .build();
     ladder = new Ladder(part, isSimulated(), nodes.canBePreempted());
     judge = new TrialJudge(part, ladder);
+    pursuit = new Pursuit(ladder);
+    progress = new PartProgress(isSimulated(), System::nanoTime);
     scope = CleanupScope.open();
   }
 
@@ -97,6 +101,16 @@ final class TrialRunner implements AutoCloseable {
   /** Returns the record to which this runner adds each of its runs. */
   UnconfirmedRuns unconfirmedRuns() {
     return unconfirmedRuns;
+  }
+
+  /** Returns the pursuit to which this runner shows each of its runs. */
+  Pursuit pursuit() {
+    return pursuit;
+  }
+
+  /** Returns the estimate to which this runner reports each of its runs. */
+  PartProgress progress() {
+    return progress;
   }
 
   boolean isSimulated() {
@@ -147,7 +161,12 @@ final class TrialRunner implements AutoCloseable {
    * @throws UserError if the run allows no verdict
    */
   Outcome run(Trial trial, Trace listener) throws IOException {
-    Outcome outcome = run(trial, listener, UnaryOperator.identity());
+    // Real processes get too few runs to show by chance what a search finds in the simulator.
+    Outcome outcome =
+        run(
+            trial,
+            listener,
+            ladder.isOfficial(trial) ? Simulation::provokingWeaknesses : UnaryOperator.identity());
     unconfirmedRuns.addFullRun(outcome);
     return outcome;
   }
@@ -168,15 +187,22 @@ final class TrialRunner implements AutoCloseable {
 
   private Outcome run(Trial trial, Trace listener, UnaryOperator<Simulation> adjustRealRun)
       throws IOException {
+    Trace trace = Trace.all(listener, progress.begin(trial));
+    Outcome outcome;
     if (nodes instanceof NodesUnderTest.Real processes) {
       Predicate<String> isFatalKind = AnomalyKinds.failuresOf(trial.test().workload());
-      return runProcesses(
-          processes,
-          simulation -> adjustRealRun.apply(simulation.endingEarly(isFatalKind)),
-          trial,
-          listener);
+      outcome =
+          runProcesses(
+              processes,
+              simulation -> adjustRealRun.apply(simulation.endingEarly(isFatalKind)),
+              trial,
+              trace);
+    } else {
+      outcome = runSimulated(trial, trace, /* mayEndEarly= */ ladder.shouldEndEarly(trial));
     }
-    return runSimulated(trial, listener, /* mayEndEarly= */ ladder.official().contains(trial));
+    progress.end(trial);
+    pursuit.note(outcome);
+    return outcome;
   }
 
   private Outcome runSimulated(Trial trial, Trace listener, boolean mayEndEarly)

@@ -1,8 +1,7 @@
 package dev.glomers.session.check.ladder;
 
-import dev.glomers.output.terminal.Progress;
-import dev.glomers.session.RunProgress;
 import dev.glomers.session.check.ladder.Trial.Outcome;
+import dev.glomers.simulation.network.Trace;
 import java.io.IOException;
 import java.util.List;
 
@@ -14,12 +13,15 @@ interface TrialSchedule extends AutoCloseable {
   /** Allows some trials to begin. A trial that has been announced before does not run again. */
   default void announce(List<Trial> trials) {}
 
+  /** Announces trials for which a {@link ShortRun} would only cost time. */
+  default void announceFullRuns(List<Trial> trials) {}
+
   /**
    * Returns the outcome of a trial, which need not have been announced.
    *
    * @throws dev.glomers.support.error.UserError if the run allows no verdict
    */
-  Outcome await(Trial trial, Progress progress) throws IOException;
+  Outcome await(Trial trial) throws IOException;
 
   /** Ends the trials whose outcomes nobody has asked for. */
   @Override
@@ -27,10 +29,6 @@ interface TrialSchedule extends AutoCloseable {
 
   /** Returns a schedule that runs each trial on demand, which suits a run that never waits. */
   static TrialSchedule onDemand(TrialRunner runner) {
-    return (trial, progress) -> {
-      RunProgress position = new RunProgress(trial.test(), /* nanoTime= */ null);
-      progress.follow(() -> position.describe().after(trial.description()));
-      return runner.run(trial, position);
-    };
+    return trial -> runner.run(trial, Trace.NONE);
   }
 }

@@ -9,7 +9,8 @@
  * <p>{@link dev.glomers.session.check.ladder.LadderClimb} goes through these trials until one
  * fails. A {@code TrialSchedule} decides when each trial starts, the {@code TrialRunner} runs it,
  * and the {@code TrialJudge} decides which of its anomalies count. {@code UnconfirmedRuns} keeps
- * each run with wrong or missing data that a repetition has replaced. {@code FailureExplainer} then
+ * each run with wrong or missing data that a repetition has replaced. {@code Pursuit} and {@code
+ * RandomIds} ask for more runs if an earlier run hints at a rare bug. {@code FailureExplainer} then
  * makes a {@code Finding} of a failure or a weakness.
  */
 package dev.glomers.session.check.ladder;

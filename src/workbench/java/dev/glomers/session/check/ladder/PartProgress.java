@@ -1,0 +1,147 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.session.RunProgress;
+import dev.glomers.session.TestPool;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Estimates the time that the check of one part still needs, for a bar that spans all its trials.
+ *
+ * <p>Real processes need the time that their tests plan. Their trials form stages: the trials of a
+ * stage run at the same time, and the stages run in turn. A simulation instead needs time for each
+ * message, so its speed so far predicts the rest.
+ *
+ * <p>This class is thread-safe.
+ */
+final class PartProgress {
+  private final boolean isSimulated;
+  private final LongSupplier nanoTime;
+  private final long startNanos;
+
+  /** The trials that will probably run, or that are running. */
+  private final List<Set<Trial>> stages = new ArrayList<>();
+
+  private final Map<Trial, RunProgress> running = new HashMap<>();
+  private final Set<Trial> ended = new HashSet<>();
+  private final AtomicLong messageCount = new AtomicLong();
+  private double endedOperations;
+  private long messagesOfEndedRuns;
+  private long searchWork;
+  private long searchEndNanos;
+  private String activity = "starting";
+
+  /** The share of the bar that is filled, which a longer estimate never takes back. */
+  private double fraction;
+
+  PartProgress(boolean isSimulated, LongSupplier nanoTime) {
+    this.isSimulated = isSimulated;
+    this.nanoTime = nanoTime;
+    startNanos = nanoTime.getAsLong();
+    searchEndNanos = startNanos;
+    stages.add(new LinkedHashSet<>());
+  }
+
+  /** Adds trials to the last stage, unless they are in an earlier one. */
+  synchronized void expect(List<Trial> trials) {
+    for (Trial trial : trials) {
+      if (stages.stream().noneMatch(stage -> stage.contains(trial))) {
+        stages.get(stages.size() - 1).add(trial);
+      }
+    }
+  }
+
+  /** Adds a stage that begins once all trials so far have ended. */
+  synchronized void expectAfterwards(List<Trial> trials) {
+    stages.add(new LinkedHashSet<>());
+    expect(trials);
+  }
+
+  /** Records that the check waits for a trial, and what its search has left to do. */
+  synchronized void await(Trial trial, long searchWork, Duration searchTime) {
+    activity = trial.description();
+    this.searchWork = searchWork;
+    searchEndNanos = nanoTime.getAsLong() + searchTime.toNanos();
+  }
+
+  /** Records that a run of a trial begins, and returns the trace that must follow the run. */
+  synchronized Trace begin(Trial trial) {
+    expect(List.of(trial));
+    RunProgress run = new RunProgress(trial.test(), isSimulated ? null : nanoTime);
+    running.put(trial, run);
+    ended.remove(trial);
+    Trace counter =
+        new Trace() {
+          @Override
+          public void sent(long timeNanos, Packet packet) {
+            messageCount.incrementAndGet();
+          }
+        };
+    return Trace.all(run, counter);
+  }
+
+  /** Records that a run has reached its end. A later run of the same trial may follow. */
+  synchronized void end(Trial trial) {
+    running.remove(trial);
+    ended.add(trial);
+    endedOperations += trial.plannedOperations();
+    messagesOfEndedRuns = messageCount.get();
+  }
+
+  synchronized Progress.Position position() {
+    long nowNanos = nanoTime.getAsLong();
+    double elapsed = (nowNanos - startNanos) / 1e9;
+    if (isSimulated && messagesOfEndedRuns == 0) {
+      return new Progress.Position(activity, OptionalDouble.of(0));
+    }
+    double ofTrials =
+        isSimulated ? elapsed * messagesLeft() / messageCount.get() : realSecondsLeft();
+    long secondsLeft =
+        Math.max(1, Math.round(ofTrials + Math.max(0, searchEndNanos - nowNanos) / 1e9));
+    fraction = Math.max(fraction, elapsed / (elapsed + secondsLeft));
+    String text = "about %d:%02d left, %s".formatted(secondsLeft / 60, secondsLeft % 60, activity);
+    return new Progress.Position(text, OptionalDouble.of(fraction));
+  }
+
+  private double messagesLeft() {
+    double operations = 0;
+    for (Set<Trial> stage : stages) {
+      for (Trial trial : stage) {
+        operations += ended.contains(trial) ? 0 : trial.plannedOperations();
+      }
+    }
+    double ofTrials = operations * messagesOfEndedRuns / Math.max(1, endedOperations);
+    long ofPresentRun = messageCount.get() - messagesOfEndedRuns;
+    return Math.max(0, ofTrials - ofPresentRun) + searchWork;
+  }
+
+  private double realSecondsLeft() {
+    double seconds = 0;
+    for (Set<Trial> stage : stages) {
+      double ofLongestTrial = 0;
+      double ofPool = 0;
+      for (Trial trial : stage) {
+        if (!ended.contains(trial)) {
+          RunProgress run = running.get(trial);
+          long left = (run != null ? run : new RunProgress(trial.test(), nanoTime)).secondsLeft();
+          ofLongestTrial = Math.max(ofLongestTrial, left);
+          ofPool += TestPool.secondsOfCapacity(trial.test(), left);
+        }
+      }
+      seconds += Math.max(ofLongestTrial, ofPool);
+    }
+    return seconds;
+  }
+}

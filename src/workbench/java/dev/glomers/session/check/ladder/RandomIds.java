@@ -1,0 +1,75 @@
+package dev.glomers.session.check.ladder;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.session.check.ladder.Trial.Outcome;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.workload.History;
+import dev.glomers.workload.uniqueids.IdSpace;
+import dev.glomers.workload.uniqueids.UniqueIdsChecker;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Follows up an official run whose IDs look like random draws from a small set. A run with more IDs
+ * either has a duplicate, which fails the part, or shows that the IDs are not random, or leaves the
+ * risk as a weakness.
+ */
+record RandomIds(Outcome official, IdSpace space) {
+  /** A run with this mean number of duplicates has at least one with a chance of 99 %. */
+  private static final double NEARLY_CERTAIN_DUPLICATES = 4.6;
+
+  /** A run with this mean number of duplicates has at least one with a chance of 50 %. */
+  private static final double LIKELY_DUPLICATES = 0.7;
+
+  /** Real processes can keep up about this rate, if each has several clients. */
+  private static final double RATE = 10_000;
+
+  private static final String CLIENTS = "4n";
+
+  static Optional<RandomIds> findIn(Outcome official) {
+    return IdSpace.estimate(historyOf(official), (long) official.trial().plannedOperations())
+        .map(space -> new RandomIds(official, space));
+  }
+
+  /**
+   * Returns the run with more IDs. If no affordable run is likely to have a duplicate, a brief run
+   * can still show that the IDs are not random.
+   *
+   * @param maxIds the number of IDs that the nodes can issue within a few seconds
+   */
+  Trial nextTrial(int maxIds) {
+    Trial first = official.trial();
+    OfficialTest.Builder test =
+        first.test().but().nemesis(List.of()).availability(Optional.of("0"));
+    if (space.idCountFor(LIKELY_DUPLICATES) > maxIds) {
+      return new Trial(Ladder.SMALL, test.timeLimit(1).build(), first.seed() + 1);
+    }
+    double idCount = Math.min(maxIds, space.idCountFor(NEARLY_CERTAIN_DUPLICATES));
+    return new Trial(
+        "a test with more IDs",
+        test.concurrency(CLIENTS).rate(RATE).timeLimit((int) Math.ceil(idCount / RATE)).build(),
+        first.seed() + 1);
+  }
+
+  /**
+   * Returns the official run with the risk as its anomaly, unless the next run has refuted that.
+   */
+  Optional<Outcome> weaknessAfter(Outcome next) {
+    if (IdSpace.haveSameIds(historyOf(official), historyOf(next))) {
+      return Optional.empty();
+    }
+    // The logs of a valid run are gone, and would show nothing.
+    Run run =
+        official
+            .run()
+            .without(anomaly -> true)
+            .with(UniqueIdsChecker.SMALL_ID_SPACE.toAnomaly(space));
+    return Optional.of(
+        new Outcome(
+            official.trial(), official.sweep(), run, official.transcript(), Optional.empty()));
+  }
+
+  private static History historyOf(Outcome outcome) {
+    return outcome.run().history().orElseThrow();
+  }
+}
