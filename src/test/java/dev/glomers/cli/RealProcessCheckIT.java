@@ -81,7 +81,7 @@ class RealProcessCheckIT {
   @Test
   void lossIsShownOnlyAfterTheFullRecovery() throws Exception {
     assertThat(check3c("pass", 1))
-        .containsSubsequence("not converged after 1 s", "3c-broadcast FAILED")
+        .containsSubsequence("not recovered after 1 s", "3c-broadcast FAILED")
         .contains("DROPPED")
         .doesNotContain("Provisional");
   }
@@ -89,7 +89,7 @@ class RealProcessCheckIT {
   @Test
   void nodeThatRepairsOnlyEveryEightSecondsPasses() throws Exception {
     assertThat(check3c("node.every(8, repair)", 0))
-        .containsSubsequence("not converged after 1 s", "3c-broadcast passed")
+        .containsSubsequence("not recovered after 1 s", "3c-broadcast passed")
         .doesNotContain("Provisional", "DROPPED");
   }
 

@@ -124,6 +124,19 @@ class RepetitionsTest {
   }
 
   @Test
+  void requestWithoutAHandlerFailsWithoutWaitingForTheRecovery() throws IOException {
+    ScriptedProcesses broadcastNodes = new ScriptedProcesses(run -> CORRECT);
+    Part part = Parts.find().get("2");
+
+    try (TrialRunner runner = new TrialRunner(TestSpec.of("2").build(), part, broadcastNodes)) {
+      Trial.Outcome shortRun = runner.runShort(runner.ladder().brief(), Trace.NONE);
+
+      assertThat(new ShortRun().decides(shortRun)).isTrue();
+      assertThat(shortRun.hasFailed()).isTrue();
+    }
+  }
+
+  @Test
   void nodesWithoutASymptomAreNotPursued() throws IOException {
     ScriptedProcesses nodes = new ScriptedProcesses(run -> CORRECT);
 
@@ -135,7 +148,7 @@ class RepetitionsTest {
   @Test
   void symptomThatTheRecoveryMayCureGetsOneLineAndNoTrace() throws IOException {
     assertThat(evidenceOfShortRuns(LOSES_A_VALUE))
-        .containsExactly("3b-broadcast: the nodes have not converged after 1 s, so they get 10 s.");
+        .containsExactly("3b-broadcast: the nodes have not recovered after 1 s, so they get 10 s.");
   }
 
   @Test

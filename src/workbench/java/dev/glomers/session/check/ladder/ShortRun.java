@@ -1,5 +1,6 @@
 package dev.glomers.session.check.ladder;
 
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
@@ -68,6 +69,13 @@ final class ShortRun implements Trace {
     return outcome.isIncorrect()
         && (run.endedEarlyAt().isPresent()
             || BusyMachine.hasWrongData(run)
-            || AnomalyKinds.gravityOf(run.gravestAnomaly()) == Gravity.BROKEN_PROTOCOL);
+            || AnomalyKinds.gravityOf(run.gravestAnomaly()) == Gravity.BROKEN_PROTOCOL
+            || lacksHandler(run));
+  }
+
+  /** An unsolved starter refuses its requests in this way, and no recovery adds a handler. */
+  private static boolean lacksHandler(Run run) {
+    return run.gravestAnomaly().evidence().operations().stream()
+        .anyMatch(operation -> operation.failedWith(ErrorCode.NOT_SUPPORTED));
   }
 }
