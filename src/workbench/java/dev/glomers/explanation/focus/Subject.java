@@ -32,10 +32,12 @@ public record Subject(OptionalLong key, OptionalLong value) {
 
   /**
    * Matches a name up to its key, which is its first number, as in {@code entry/7/3}. A unique ID
-   * such as {@code n1-7} or {@code 7fa3} has no key.
+   * such as {@code n1-7} or {@code 7fa3} has no key. A prefix such as {@code n0/} or {@code v1/}
+   * before a word is no key either.
    */
   private static final Pattern NAME_FROM_KEY =
-      Pattern.compile("\\D*+(?<![^a-zA-Z]n)(\\d++)(?![a-zA-Z])");
+      Pattern.compile(
+          "(?:\"[nv]\\d+[^a-zA-Z\\d]+(?=[a-zA-Z]))?+" + "\\D*+(?<![^a-zA-Z]n)(\\d++)(?![a-zA-Z])");
 
   /**
    * Returns whether a message contains the value and, if there is a key, also the key. A reply need
