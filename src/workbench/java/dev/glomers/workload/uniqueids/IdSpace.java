@@ -26,8 +26,9 @@ import java.util.stream.Collectors;
  * of duplicates is the number of near misses, times the chance that two IDs agree in those last
  * characters. That holds for any format, so no ID is parsed.
  *
- * <p>IDs from a counter or a clock have near misses too, but between IDs that were issued at nearly
- * the same time, or so many that the run could not have avoided a duplicate by luck.
+ * <p>IDs from a counter or a clock have near misses too, but those were issued in the order of
+ * their texts, or their ends name different nodes, or they are so many that the run could not have
+ * avoided a duplicate by luck.
  *
  * @param valueCount the number of equally likely values that would explain the IDs
  * @param idsPerRun the number of IDs for which the summary states the risk
@@ -44,11 +45,11 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
   /** Random IDs with more expected duplicates have none in less than one run of 1,000. */
   private static final double MAX_EXPECTED_DUPLICATES = 7;
 
-  /** Four of five random pairs are further apart than this share of the run. */
-  private static final double DISTANT_SHARE = 0.1;
+  /** Random near misses ascend and descend equally often, so each order has this share at least. */
+  private static final double MIN_SHARE_OF_EACH_ORDER = 0.2;
 
-  /** The JSON text of an ID, and its position among the IDs of the run. */
-  private record Id(String text, int position, Operation operation) {
+  /** The JSON text of an ID, and the operation that received it. */
+  private record Id(String text, Operation operation) {
     String start(int endLength) {
       return text.substring(0, Math.max(0, text.length() - endLength));
     }
@@ -69,10 +70,17 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
       return mismatch < 0 ? 0 : first.text().length() - mismatch;
     }
 
-    int distance() {
-      return Math.abs(first.position() - second.position());
+    boolean ascends() {
+      return first.operation().endedBefore(second.operation());
+    }
+
+    boolean descends() {
+      return second.operation().endedBefore(first.operation());
     }
   }
+
+  /** A number of pairs of IDs, by whether one node or two nodes have issued them. */
+  private record PairCounts(double ofOneNode, double ofTwoNodes) {}
 
   /**
    * Returns the evidence if the IDs of a history without a duplicate imply a risk of one.
@@ -82,15 +90,16 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
   public static Optional<IdSpace> estimate(History history, long idsPerRun) {
     List<Id> ids = idsOf(history);
     List<Pair> closest = closestPairs(ids);
-    long distantCount =
-        closest.stream().filter(pair -> pair.distance() > DISTANT_SHARE * ids.size()).count();
-    if (closest.size() < MIN_NEAR_MISSES || distantCount < closest.size() / 2) {
+    if (closest.size() < MIN_NEAR_MISSES || !hasRandomOrder(closest)) {
       return Optional.empty();
     }
     int endLength = closest.get(closest.size() - 1).differingLength();
-    double nearMisses = countEqualPairs(ids, id -> id.start(endLength));
-    double chanceOfEqualEnds = countEqualPairs(ids, id -> id.end(endLength)) / pairsOf(ids.size());
-    double expectedHere = nearMisses * chanceOfEqualEnds;
+    PairCounts all = countEqualPairs(ids, id -> "");
+    PairCounts nearMisses = countEqualPairs(ids, id -> id.start(endLength));
+    PairCounts equalEnds = countEqualPairs(ids, id -> id.end(endLength));
+    double expectedHere =
+        nearMisses.ofOneNode() * equalEnds.ofOneNode() / Math.max(1, all.ofOneNode())
+            + nearMisses.ofTwoNodes() * equalEnds.ofTwoNodes() / Math.max(1, all.ofTwoNodes());
     Pair example = closest.get(0);
     IdSpace space =
         new IdSpace(
@@ -98,7 +107,7 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
             idsPerRun,
             List.of(example.first().operation(), example.second().operation()));
     return expectedHere <= MAX_EXPECTED_DUPLICATES
-            && space.expectedDuplicates() >= MIN_EXPECTED_DUPLICATES
+            && space.expectedDuplicatesAmong(idsPerRun) >= MIN_EXPECTED_DUPLICATES
         ? Optional.of(space)
         : Optional.empty();
   }
@@ -119,7 +128,7 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
     List<Id> ids = new ArrayList<>();
     for (Operation operation : history.operations()) {
       if (operation.result() instanceof GenerateOk reply) {
-        ids.add(new Id(reply.id().toString(), ids.size(), operation));
+        ids.add(new Id(reply.id().toString(), operation));
       }
     }
     return ids;
@@ -147,7 +156,21 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
     return closest;
   }
 
-  private static double countEqualPairs(List<Id> ids, Function<Id, String> piece) {
+  /** Concurrent operations have no order, so they count for neither direction. */
+  private static boolean hasRandomOrder(List<Pair> pairs) {
+    long ascending = pairs.stream().filter(Pair::ascends).count();
+    long descending = pairs.stream().filter(Pair::descends).count();
+    return Math.min(ascending, descending)
+        >= MIN_SHARE_OF_EACH_ORDER * Math.max(MIN_NEAR_MISSES / 2, ascending + descending);
+  }
+
+  private static PairCounts countEqualPairs(List<Id> ids, Function<Id, String> piece) {
+    double ofOneNode =
+        countPairsWithEqual(ids, id -> id.operation().node() + " " + piece.apply(id));
+    return new PairCounts(ofOneNode, countPairsWithEqual(ids, piece) - ofOneNode);
+  }
+
+  private static double countPairsWithEqual(List<Id> ids, Function<Id, String> piece) {
     Collection<Long> groupSizes =
         ids.stream().collect(Collectors.groupingBy(piece, Collectors.counting())).values();
     return groupSizes.stream().mapToDouble(IdSpace::pairsOf).sum();
@@ -162,14 +185,14 @@ public record IdSpace(double valueCount, long idsPerRun, List<Operation> operati
     return Math.sqrt(2 * duplicates * valueCount);
   }
 
-  private double expectedDuplicates() {
-    return pairsOf(idsPerRun) / valueCount;
+  public double expectedDuplicatesAmong(long idCount) {
+    return pairsOf(idCount) / valueCount;
   }
 
   @Override
   public String summary() {
-    double percent = 100 * (1 - Math.exp(-expectedDuplicates()));
-    return "the IDs look like about %d random bits, so about %s %% of the runs with %,d IDs have a duplicate"
+    double percent = 100 * (1 - Math.exp(-expectedDuplicatesAmong(idsPerRun)));
+    return "the IDs look like %d random bits. Unless the nodes prevent it, about %s %% of the runs with %,d IDs have a duplicate"
         .formatted(
             Math.round(Math.log(valueCount) / Math.log(2)),
             BigDecimal.valueOf(percent)

@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -23,6 +25,10 @@ public enum IdHabits {
   DRAWS_AN_INT_BEFORE_THE_NODE(request -> List.of(request.random().nextInt(), request.node())),
   DRAWS_AN_INT_AFTER_THE_NODE(request -> "n" + request.node() + "-" + request.random().nextInt()),
   DRAWS_SIX_LETTERS_OF_BASE_64(request -> base64(request.random()).substring(0, 6)),
+  DRAWS_AFTER_THE_SECOND(request -> request.micros() / 1_000_000 + "-" + request.draw(100_000_000)),
+  DRAWS_AFTER_THE_MILLISECOND(request -> request.micros() / 1000 + "-" + request.draw(100_000)),
+  DRAWS_UNTIL_THE_ID_IS_NEW(
+      request -> "n" + request.node() + "-" + request.drawUnused(100_000_000)),
   DRAWS_A_LONG(request -> request.random().nextLong()),
   DRAWS_A_UUID(request -> new UUID(request.random().nextLong(), request.random().nextLong()) + ""),
   COUNTS_AFTER_THE_NODE(request -> "n" + request.node() + "-" + request.count()),
@@ -32,10 +38,21 @@ public enum IdHabits {
   SCRAMBLES_A_COUNTER(request -> request.uniqueNumber() * 0x9E3779B1),
   READS_THE_CLOCK_AFTER_THE_NODE(request -> "n" + request.node() + "-" + request.micros()),
   READS_THE_CLOCK_BEFORE_THE_NODE(request -> request.micros() * 10 + request.node()),
-  READS_THE_CLOCK_AND_DRAWS(request -> request.micros() / 1000 + "-" + request.random().nextInt());
+  READS_THE_CLOCK_AND_DRAWS_AN_INT(
+      request -> request.micros() / 1000 + "-" + request.random().nextInt());
 
   /** All that a node knows when it makes an ID. */
-  private record Request(int node, long count, long micros, RandomGenerator random) {
+  private record Request(
+      int node, long count, long micros, RandomGenerator random, Set<Integer> used) {
+    int draw(int bound) {
+      return random.nextInt(bound);
+    }
+
+    int drawUnused(int bound) {
+      int drawn = draw(bound);
+      return used.add(drawn) ? drawn : drawUnused(bound);
+    }
+
     int uniqueNumber() {
       return (int) (3 * count + node);
     }
@@ -62,6 +79,7 @@ public enum IdHabits {
     return node ->
         (cluster, on) -> {
           AtomicLong count = new AtomicLong();
+          Set<Integer> used = new HashSet<>();
           on.request(
               Generate.class,
               unused -> {
@@ -72,7 +90,8 @@ public enum IdHabits {
                         cluster.index(),
                         count.incrementAndGet(),
                         micros,
-                        node.scheduler().random());
+                        node.scheduler().random(),
+                        used);
                 return new GenerateOk(Json.of(makeId.apply(request)));
               });
         };

@@ -224,7 +224,7 @@ class LadderTest {
         new Ladder(Parts.find().get("5a"), /* isSimulated= */ true, /* canBePreempted= */ true);
     Search search = new Search(ladder, Search.Budget.OF_MODULES, Duration.ZERO);
 
-    search.beginLaterRounds(/* usesNetwork= */ false);
+    search.beginLaterRounds();
 
     assertThat(ladder.conditions().round(2))
         .filteredOn(search::hasBudgetFor)

@@ -28,12 +28,13 @@ class PartProgressTest {
     progress.await(official.get(0), 0, Duration.ZERO);
     assertThat(progress.position().text()).isEqualTo("about 1:04 left, the official test");
 
-    progress.begin(official.get(0)).phase(0, Trace.MAIN_PHASE);
+    Trace run = progress.begin(official.get(0));
+    run.phase(0, Trace.MAIN_PHASE);
     advance(16);
     assertThat(progress.position().text()).startsWith("about 0:48 left");
 
     advance(16);
-    progress.end(official.get(0));
+    progress.end(official.get(0), run);
     assertThat(progress.position().text()).startsWith("about 0:32 left");
     assertThat(progress.position().fraction()).hasValue(0.5);
   }
@@ -41,30 +42,48 @@ class PartProgressTest {
   @Test
   void barNeverGoesBackWhenATestIsRepeated() {
     PartProgress progress = new PartProgress(/* isSimulated= */ false, () -> nowNanos);
-    progress.begin(official.get(0));
+    Trace run = progress.begin(official.get(0));
     advance(30);
-    progress.end(official.get(0));
+    progress.end(official.get(0), run);
     double filled = progress.position().fraction().orElseThrow();
 
-    progress.begin(official.get(0));
+    progress.repeat(official.get(0));
 
     assertThat(progress.position().text()).startsWith("about 0:32 left");
     assertThat(progress.position().fraction()).hasValue(filled);
   }
 
   @Test
-  void speedOfASimulationSoFarPredictsTheRestAndTheSearch() {
+  void endOfAShortRunDoesNotEndTheFullRunBesideIt() {
+    PartProgress progress = new PartProgress(/* isSimulated= */ false, () -> nowNanos);
+    Trace shortRun = progress.begin(official.get(0));
+    progress.begin(official.get(0));
+
+    progress.end(official.get(0), shortRun);
+
+    assertThat(progress.position().text()).startsWith("about 0:32 left");
+  }
+
+  @Test
+  void speedOfASimulationAfterItsWarmUpPredictsTheRestAndTheSearch() {
     PartProgress progress = new PartProgress(/* isSimulated= */ true, () -> nowNanos);
-    Ladder ladder = new Ladder(Parts.find().get("3a"));
-    List<Trial> trials = Trial.withSeeds("a test", ladder.lastOfficialTest(), 4);
+    List<Trial> trials = Trial.withSeeds("a test", Parts.find().get("3a").tests().get(0), 4);
     progress.expect(trials);
+    simulate(trials.get(0), progress, /* seconds= */ 60);
+    assertThat(progress.position().text()).doesNotContain("left");
 
-    Simulation simulation = Simulation.of(Parts.find().get("3a"), ladder.lastOfficialTest());
-    long messages = simulation.run(1, progress.begin(trials.get(0))).messages();
-    advance(5);
-    progress.end(trials.get(0));
-    progress.await(trials.get(1), /* searchWork= */ 2 * messages, Duration.ofMinutes(1));
+    long messages = simulate(trials.get(1), progress, /* seconds= */ 5);
+    progress.await(trials.get(2), /* searchWork= */ 2 * messages, Duration.ofMinutes(1));
 
-    assertThat(progress.position().text()).startsWith("about 1:25 left");
+    assertThat(progress.position().text()).startsWith("about 1:20 left");
+  }
+
+  /** Runs a trial with one fixed seed, so that all runs have the same number of messages. */
+  private long simulate(Trial trial, PartProgress progress, int seconds) {
+    Trace trace = progress.begin(trial);
+    long messages = Simulation.of(Parts.find().get("3a"), trial.test()).run(1, trace).messages();
+    advance(seconds);
+    progress.end(trial, trace);
+    return messages;
   }
 }

@@ -56,10 +56,21 @@ class RandomIdsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SCRAMBLES_A_COUNTER", "REVERSES_THE_BITS_OF_A_COUNTER"})
+  @EnumSource(
+      names = {
+        "SCRAMBLES_A_COUNTER",
+        "REVERSES_THE_BITS_OF_A_COUNTER",
+        "DRAWS_UNTIL_THE_ID_IS_NEW"
+      })
   @Tag("long")
-  void counterThatLooksRandomPasses(IdHabits habit) throws IOException {
+  void idsThatOnlyLookLikeIndependentDrawsPass(IdHabits habit) throws IOException {
     assertThat(labelOf(check(habit))).isEqualTo("PASSED");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DRAWS_AFTER_THE_SECOND", "DRAWS_AFTER_THE_MILLISECOND"})
+  void smallRandomNumberAfterATimeIsSuspected(IdHabits habit) {
+    assertThat(estimate(habit)).isPresent();
   }
 
   @Test
@@ -68,7 +79,7 @@ class RandomIdsTest {
 
     assertThat(labelOf(result)).isEqualTo("WEAK");
     assertThat(result.finding().orElseThrow().report().explanation().headline().sentence())
-        .containsPattern("36 random bits, so about 0[.][5-8] %");
+        .containsPattern("36 random bits.* about 0[.][5-8] %");
   }
 
   @Test

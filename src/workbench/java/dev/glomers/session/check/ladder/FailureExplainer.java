@@ -88,13 +88,14 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
 
   /**
    * The command {@code simulate} has no defense against a loop. No other command looks at the space
-   * of the IDs, or provokes the weaknesses of real processes.
+   * of the IDs, or provokes real processes with a lower commit.
    */
   private boolean canCommandShow(Outcome outcome) {
     boolean mayBeProvoked =
         !runner.isSimulated()
             && runner.ladder().isOfficial(outcome.trial())
-            && !outcome.hasFailed();
+            && !outcome.hasFailed()
+            && outcome.run().gravestAnomaly().kind().equals("commit-went-back");
     return !StormGuard.hasEnded(outcome.run())
         && runner.busyLoop().isEmpty()
         && !mayBeProvoked

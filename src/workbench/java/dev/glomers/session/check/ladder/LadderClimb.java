@@ -223,12 +223,18 @@ public final class LadderClimb {
     if (suspicion.isEmpty()) {
       return Optional.empty();
     }
-    Outcome next = await(suspicion.get().nextTrial(runner.searchBudget().maxIds()));
-    // The official test has less load, so only a duplicate counts.
-    if (BusyMachine.hasWrongData(next.run())) {
-      return Optional.of(next);
+    try {
+      Outcome next = await(suspicion.get().nextTrial(runner.searchBudget().maxIds()));
+      // The official test has less load, so only a duplicate counts.
+      if (BusyMachine.hasWrongData(next.run())) {
+        return Optional.of(next);
+      } else if (suspicion.get().isRefutedBy(next)) {
+        return Optional.empty();
+      }
+    } catch (UserError noVerdict) {
+      Tasks.throwIfCanceled(); // Otherwise, the suspicion simply remains.
     }
-    suspicion.get().weaknessAfter(next).ifPresent(this::noteWeakness);
+    noteWeakness(suspicion.get().toWeakness());
     return Optional.empty();
   }
 
@@ -300,8 +306,7 @@ public final class LadderClimb {
   /** Runs further rounds of the part's conditions until one fails. */
   private Optional<Outcome> searchLaterRounds() throws IOException {
     Conditions conditions = ladder.conditions();
-    // Nodes that talk to no peer or store have met all that the network can do in the first round.
-    search.beginLaterRounds(/* usesNetwork= */ official.get(0).run().serverMessages() > 0);
+    search.beginLaterRounds();
     Optional<Outcome> failure = Optional.empty();
     for (long round = 1; failure.isEmpty(); round++) {
       List<Trial> trials = conditions.round(round).stream().filter(search::hasBudgetFor).toList();

@@ -16,17 +16,26 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the time that the check of one part still needs, for a bar that spans all its trials.
  *
  * <p>Real processes need the time that their tests plan. Their trials form stages: the trials of a
  * stage run at the same time, and the stages run in turn. A simulation instead needs time for each
- * message, so its speed so far predicts the rest.
+ * message, so its speed since the warm-up predicts the rest.
  *
  * <p>This class is thread-safe.
  */
 final class PartProgress {
+  /** The JVM and the engine start slowly, so the speed of these first seconds predicts nothing. */
+  private static final Duration WARM_UP = Duration.ofSeconds(2);
+
+  /** The number of messages that had been simulated at a time. */
+  private record Sample(long nanos, long messages) {}
+
+  private record LatestRun(RunProgress progress, Trace trace) {}
+
   private final boolean isSimulated;
   private final LongSupplier nanoTime;
   private final long startNanos;
@@ -34,13 +43,14 @@ final class PartProgress {
   /** The trials that will probably run, or that are running. */
   private final List<Set<Trial>> stages = new ArrayList<>();
 
-  private final Map<Trial, RunProgress> running = new HashMap<>();
+  private final Map<Trial, LatestRun> latestRuns = new HashMap<>();
   private final Set<Trial> ended = new HashSet<>();
   private final AtomicLong messageCount = new AtomicLong();
   private double endedOperations;
   private long messagesOfEndedRuns;
   private long searchWork;
   private long searchEndNanos;
+  private @Nullable Sample afterWarmUp;
   private String activity = "starting";
 
   /** The share of the bar that is filled, which a longer estimate never takes back. */
@@ -76,12 +86,16 @@ final class PartProgress {
     searchEndNanos = nanoTime.getAsLong() + searchTime.toNanos();
   }
 
+  /** Records that a trial needs another run, which has not begun yet. */
+  synchronized void repeat(Trial trial) {
+    expect(List.of(trial));
+    ended.remove(trial);
+  }
+
   /** Records that a run of a trial begins, and returns the trace that must follow the run. */
   synchronized Trace begin(Trial trial) {
-    expect(List.of(trial));
+    repeat(trial);
     RunProgress run = new RunProgress(trial.test(), isSimulated ? null : nanoTime);
-    running.put(trial, run);
-    ended.remove(trial);
     Trace counter =
         new Trace() {
           @Override
@@ -89,13 +103,20 @@ final class PartProgress {
             messageCount.incrementAndGet();
           }
         };
-    return Trace.all(run, counter);
+    Trace trace = Trace.all(run, counter);
+    latestRuns.put(trial, new LatestRun(run, trace));
+    return trace;
   }
 
-  /** Records that a run has reached its end. A later run of the same trial may follow. */
-  synchronized void end(Trial trial) {
-    running.remove(trial);
-    ended.add(trial);
+  /**
+   * Records the end of the run that has a trace. That ends its trial unless a later run has begun.
+   */
+  synchronized void end(Trial trial, Trace trace) {
+    LatestRun latest = latestRuns.get(trial);
+    if (latest != null && latest.trace().equals(trace)) {
+      latestRuns.remove(trial);
+      ended.add(trial);
+    }
     endedOperations += trial.plannedOperations();
     messagesOfEndedRuns = messageCount.get();
   }
@@ -103,16 +124,31 @@ final class PartProgress {
   synchronized Progress.Position position() {
     long nowNanos = nanoTime.getAsLong();
     double elapsed = (nowNanos - startNanos) / 1e9;
-    if (isSimulated && messagesOfEndedRuns == 0) {
+    OptionalDouble estimate =
+        isSimulated ? simulatedSecondsLeft(nowNanos) : OptionalDouble.of(realSecondsLeft());
+    if (estimate.isEmpty()) {
       return new Progress.Position(activity, OptionalDouble.of(0));
     }
-    double ofTrials =
-        isSimulated ? elapsed * messagesLeft() / messageCount.get() : realSecondsLeft();
+    double ofTrials = estimate.getAsDouble();
     long secondsLeft =
         Math.max(1, Math.round(ofTrials + Math.max(0, searchEndNanos - nowNanos) / 1e9));
     fraction = Math.max(fraction, elapsed / (elapsed + secondsLeft));
     String text = "about %d:%02d left, %s".formatted(secondsLeft / 60, secondsLeft % 60, activity);
     return new Progress.Position(text, OptionalDouble.of(fraction));
+  }
+
+  private OptionalDouble simulatedSecondsLeft(long nowNanos) {
+    Sample now = new Sample(nowNanos, messageCount.get());
+    if (afterWarmUp == null
+        && nowNanos - startNanos >= WARM_UP.toNanos()
+        && messagesOfEndedRuns > 0) {
+      afterWarmUp = now;
+    }
+    if (afterWarmUp == null || now.messages() == afterWarmUp.messages()) {
+      return OptionalDouble.empty();
+    }
+    double seconds = (now.nanos() - afterWarmUp.nanos()) / 1e9;
+    return OptionalDouble.of(seconds * messagesLeft() / (now.messages() - afterWarmUp.messages()));
   }
 
   private double messagesLeft() {
@@ -134,8 +170,10 @@ final class PartProgress {
       double ofPool = 0;
       for (Trial trial : stage) {
         if (!ended.contains(trial)) {
-          RunProgress run = running.get(trial);
-          long left = (run != null ? run : new RunProgress(trial.test(), nanoTime)).secondsLeft();
+          LatestRun run = latestRuns.get(trial);
+          long left =
+              (run != null ? run.progress() : new RunProgress(trial.test(), nanoTime))
+                  .secondsLeft();
           ofLongestTrial = Math.max(ofLongestTrial, left);
           ofPool += TestPool.secondsOfCapacity(trial.test(), left);
         }

@@ -4,6 +4,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.uniqueids.IdSpace;
 import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.util.List;
@@ -15,8 +16,11 @@ import java.util.Optional;
  * risk as a weakness.
  */
 record RandomIds(Outcome official, IdSpace space) {
-  /** A run with this mean number of duplicates has at least one with a chance of 99 %. */
-  private static final double NEARLY_CERTAIN_DUPLICATES = 4.6;
+  /** A run with this mean number of duplicates has at least one with a chance of over 99 %. */
+  private static final double NEARLY_CERTAIN_DUPLICATES = 5;
+
+  /** The run with more IDs aims higher, because real processes may not reach its rate. */
+  private static final double INTENDED_DUPLICATES = 7;
 
   /** A run with this mean number of duplicates has at least one with a chance of 50 %. */
   private static final double LIKELY_DUPLICATES = 0.7;
@@ -44,7 +48,7 @@ record RandomIds(Outcome official, IdSpace space) {
     if (space.idCountFor(LIKELY_DUPLICATES) > maxIds) {
       return new Trial(Ladder.SMALL, test.timeLimit(1).build(), first.seed() + 1);
     }
-    double idCount = Math.min(maxIds, space.idCountFor(NEARLY_CERTAIN_DUPLICATES));
+    double idCount = Math.min(maxIds, space.idCountFor(INTENDED_DUPLICATES));
     return new Trial(
         "a test with more IDs",
         test.concurrency(CLIENTS).rate(RATE).timeLimit((int) Math.ceil(idCount / RATE)).build(),
@@ -52,21 +56,25 @@ record RandomIds(Outcome official, IdSpace space) {
   }
 
   /**
-   * Returns the official run with the risk as its anomaly, unless the next run has refuted that.
+   * Returns whether a run without a duplicate shows that the IDs are no independent draws: it has
+   * repeated the official run's IDs, or has had too many IDs to be only lucky.
    */
-  Optional<Outcome> weaknessAfter(Outcome next) {
-    if (IdSpace.haveSameIds(historyOf(official), historyOf(next))) {
-      return Optional.empty();
-    }
+  boolean isRefutedBy(Outcome next) {
+    long idCount = historyOf(next).operations().stream().filter(Operation::isOk).count();
+    return space.expectedDuplicatesAmong(idCount) >= NEARLY_CERTAIN_DUPLICATES
+        || IdSpace.haveSameIds(historyOf(official), historyOf(next));
+  }
+
+  /** Returns the official run with the risk as its anomaly. */
+  Outcome toWeakness() {
     // The logs of a valid run are gone, and would show nothing.
     Run run =
         official
             .run()
             .without(anomaly -> true)
             .with(UniqueIdsChecker.SMALL_ID_SPACE.toAnomaly(space));
-    return Optional.of(
-        new Outcome(
-            official.trial(), official.sweep(), run, official.transcript(), Optional.empty()));
+    return new Outcome(
+        official.trial(), official.sweep(), run, official.transcript(), Optional.empty());
   }
 
   private static History historyOf(Outcome outcome) {

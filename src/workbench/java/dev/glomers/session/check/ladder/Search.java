@@ -3,6 +3,7 @@ package dev.glomers.session.check.ladder;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Keeps count of the runs on which the verdict of one part rests, and decides when the search for
@@ -18,7 +19,7 @@ final class Search {
    *
    * @param officialWork the number of messages for further seeds of the official test
    * @param networkWork the number of messages for the trials that vary the network. The official
-   *     seeds take up to half of it away, and then replace the trials with partitions.
+   *     seeds take up to half of it away.
    * @param raceWork the number of messages for the trials that look for a race inside a node
    * @param workPerNode the number of messages that cost as much as starting a node
    * @param maxIds the number of IDs that the nodes can issue within a few seconds
@@ -28,7 +29,7 @@ final class Search {
     static final Budget OF_BEANS = new Budget(400_000, 60_000, 0, 20, 200_000);
 
     /** A module needs many times as long for a message. */
-    static final Budget OF_MODULES = new Budget(12_000, 22_000, 12_000, 60, 30_000);
+    static final Budget OF_MODULES = new Budget(40_000, 22_000, 12_000, 60, 30_000);
 
     /**
      * The {@link Ladder} limits the official runs of real processes. Each later round lasts half a
@@ -36,6 +37,9 @@ final class Search {
      */
     static final Budget OF_PROCESSES = new Budget(Integer.MAX_VALUE, 0, 0, 0, 150_000);
   }
+
+  /** This many official seeds catch a bug of one run in ten with a chance of 79 %. */
+  private static final int MANY_SEEDS = Ladder.OFFICIAL_SEEDS / 2;
 
   private enum Phase {
     NOT_BEGUN,
@@ -46,6 +50,7 @@ final class Search {
 
   private final Ladder ladder;
   private final Budget budget;
+  private final List<Trial> furtherOfficial;
 
   /** The time for which the user wants the later rounds to last at least. */
   private final Duration extraTime;
@@ -58,14 +63,18 @@ final class Search {
   private long officialWorkLeft;
   private long networkWorkLeft;
   private long raceWorkLeft;
-  private boolean hasRunOfficialSeeds;
+  private int furtherSeedCount;
+  private boolean usesNetwork;
+  private long allWork;
+  private double allPlannedOperations;
   private long deadlineNanos;
 
   Search(Ladder ladder, Budget budget, Duration extraTime) {
     this.ladder = ladder;
     this.budget = budget;
     this.extraTime = extraTime;
-    officialWorkLeft = ladder.furtherOfficial().isEmpty() ? 0 : budget.officialWork();
+    furtherOfficial = ladder.furtherOfficial();
+    officialWorkLeft = budget.officialWork();
     networkWorkLeft = budget.networkWork();
     raceWorkLeft = budget.raceWork();
   }
@@ -75,12 +84,15 @@ final class Search {
     runCount++;
     long work =
         outcome.run().messages() + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
+    allWork += work;
+    allPlannedOperations += outcome.trial().plannedOperations();
+    usesNetwork |= outcome.run().serverMessages() > 0;
     if (ladder.isOfficial(outcome.trial())) {
       officialRunCount++;
       workOfLastOfficialRun = work;
     }
     if (phase == Phase.OFFICIAL_SEEDS) {
-      hasRunOfficialSeeds = true;
+      furtherSeedCount++;
       officialWorkLeft -= work;
       networkWorkLeft = Math.max(budget.networkWork() / 2, networkWorkLeft - work);
     } else if (phase == Phase.LATER_ROUNDS && outcome.trial().looksForRace()) {
@@ -100,6 +112,13 @@ final class Search {
 
   void beginOfficialSeeds() {
     phase = Phase.OFFICIAL_SEEDS;
+    officialWorkLeft = affordableOfficialWork();
+  }
+
+  /** A few seeds are worth only the time of the trials that they replace. */
+  private long affordableOfficialWork() {
+    boolean areFew = furtherSeedCount == 0 && MANY_SEEDS * workOfLastOfficialRun > officialWorkLeft;
+    return areFew ? Math.min(officialWorkLeft, budget.networkWork() / 2) : officialWorkLeft;
   }
 
   boolean hasBudgetForOfficialRun() {
@@ -107,11 +126,9 @@ final class Search {
   }
 
   /**
-   * Begins the later rounds.
-   *
-   * @param usesNetwork whether the nodes send messages to each other or to a store
+   * Nodes that talk to no peer or store have met all that the network can do in the first round.
    */
-  void beginLaterRounds(boolean usesNetwork) {
+  void beginLaterRounds() {
     phase = Phase.LATER_ROUNDS;
     officialWorkLeft = 0;
     if (!usesNetwork) {
@@ -123,20 +140,36 @@ final class Search {
   /** Returns whether the later rounds should run a trial. */
   boolean hasBudgetFor(Trial trial) {
     long workLeft = trial.looksForRace() ? raceWorkLeft : networkWorkLeft;
-    boolean isReplaced = hasRunOfficialSeeds && trial.hasPartitions();
-    return (workLeft > 0 && !isReplaced) || System.nanoTime() - deadlineNanos < 0;
+    return (workLeft > 0 && !hasGivenWayToOfficialSeeds(trial))
+        || System.nanoTime() - deadlineNanos < 0;
+  }
+
+  /**
+   * Many official seeds with partitions make the drawn partitions redundant. A few do not, so they
+   * take the time of the other trials that vary the network.
+   */
+  private boolean hasGivenWayToOfficialSeeds(Trial trial) {
+    if (furtherSeedCount == 0 || trial.looksForRace() || !furtherOfficial.get(0).hasPartitions()) {
+      return false;
+    }
+    return furtherSeedCount >= MANY_SEEDS ? trial.hasPartitions() : !trial.hasPartitions();
   }
 
   void end() {
     phase = Phase.ENDED;
   }
 
-  /** Returns the number of messages that the search may still simulate. */
+  /** Estimates the number of messages that the search will still simulate. */
   long workLeft() {
-    long raceWork = ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0;
-    return phase == Phase.ENDED
-        ? 0
-        : Math.max(0, officialWorkLeft) + Math.max(0, networkWorkLeft) + raceWork;
+    if (phase == Phase.ENDED) {
+      return 0;
+    }
+    double officialOperations =
+        furtherOfficial.stream().skip(furtherSeedCount).mapToDouble(Trial::plannedOperations).sum();
+    long ofAllSeeds = Math.round(officialOperations * allWork / Math.max(1, allPlannedOperations));
+    return Math.max(0, Math.min(ofAllSeeds, affordableOfficialWork()))
+        + (usesNetwork ? Math.max(0, networkWorkLeft) : 0)
+        + (ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0);
   }
 
   /** Returns the rest of the time that the user has added. */
@@ -153,7 +186,7 @@ final class Search {
    */
   String describe() {
     String runs = "%,d runs".formatted(runCount);
-    if (hasRunOfficialSeeds) {
+    if (furtherSeedCount > 0) {
       runs += ", %d of them official".formatted(officialRunCount);
     }
     return longestPartitionNanos == 0

@@ -187,7 +187,8 @@ final class TrialRunner implements AutoCloseable {
 
   private Outcome run(Trial trial, Trace listener, UnaryOperator<Simulation> adjustRealRun)
       throws IOException {
-    Trace trace = Trace.all(listener, progress.begin(trial));
+    Trace ofProgress = progress.begin(trial);
+    Trace trace = Trace.all(listener, ofProgress);
     Outcome outcome;
     if (nodes instanceof NodesUnderTest.Real processes) {
       Predicate<String> isFatalKind = AnomalyKinds.failuresOf(trial.test().workload());
@@ -200,7 +201,7 @@ final class TrialRunner implements AutoCloseable {
     } else {
       outcome = runSimulated(trial, trace, /* mayEndEarly= */ ladder.shouldEndEarly(trial));
     }
-    progress.end(trial);
+    progress.end(trial, ofProgress);
     pursuit.note(outcome);
     return outcome;
   }
