@@ -96,7 +96,7 @@ public final class TestPool implements AutoCloseable {
    *
    * @param secondsLeft the time that the test still needs
    */
-  public static double secondsOfCapacity(OfficialTest test, long secondsLeft) {
+  public static double secondsOfCapacity(OfficialTest test, double secondsLeft) {
     double ofProcesses = secondsLeft * Math.min(1, (double) test.nodeCount() / MAX_PROCESSES);
     double ofLoad = Math.min(secondsLeft, test.timeLimit() + 1) * (double) loadOf(test) / maxLoad();
     return Math.max(ofProcesses, ofLoad);

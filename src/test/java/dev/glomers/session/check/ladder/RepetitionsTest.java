@@ -137,6 +137,21 @@ class RepetitionsTest {
   }
 
   @Test
+  void pursuitWithoutAVerdictBlocksNoPart() throws IOException {
+    PartResult result =
+        check(
+            run -> {
+              if (run.seed() >= Pursuit.FIRST_SEED) {
+                throw new UserError("this machine is busy");
+              }
+              return isShortRun(run) ? LOSES_A_VALUE : CORRECT;
+            });
+
+    assertThat(labelOf(result)).isEqualTo("PASSED");
+    assertThat(((Passed) result).caveats()).anyMatch(caveat -> caveat.contains("is busy"));
+  }
+
+  @Test
   void nodesWithoutASymptomAreNotPursued() throws IOException {
     ScriptedProcesses nodes = new ScriptedProcesses(run -> CORRECT);
 

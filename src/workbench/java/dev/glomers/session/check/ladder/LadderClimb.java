@@ -2,30 +2,20 @@ package dev.glomers.session.check.ladder;
 
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.terminal.Progress;
-import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
-import dev.glomers.part.PartConfig;
 import dev.glomers.part.TestOption;
-import dev.glomers.session.check.ladder.PartResult.Failed;
-import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Notice;
-import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,12 +31,11 @@ public final class LadderClimb {
   private final Part part;
   private final TrialRunner runner;
   private final TrialSchedule schedule;
-  private final FailureExplainer explainer;
+  private final ResultBuilder result;
   private final Ladder ladder;
   private final HarderTests harderTests;
 
   private final Search search;
-  private final HandlerFailures handlerFailures = new HandlerFailures();
 
   /** The first run of each official test that has passed. */
   private final List<Outcome> official = new ArrayList<>();
@@ -54,18 +43,10 @@ public final class LadderClimb {
   /** The trials that the {@link Pursuit} asks for once the small tests have passed. */
   private List<Trial> pursuitTrials = List.of();
 
-  private List<Outcome> harderFailures = List.of();
-
-  /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
-  private final Map<String, Outcome> weakOutcomes = new LinkedHashMap<>();
-
   private final UnconfirmedRuns unconfirmedRuns;
 
   /** The descriptions of the harder tests that have been allowed to start. */
   private final Set<String> announcedHarderTests = new HashSet<>();
-
-  /** The sentences that limit what a pass of this part means. */
-  private final Set<String> caveats = new LinkedHashSet<>();
 
   /** The messages of the trial that was judged last. */
   private Transcript latestTranscript = new Transcript();
@@ -79,7 +60,7 @@ public final class LadderClimb {
     this.schedule = schedule;
     this.part = part;
     this.runner = runner;
-    this.explainer = explainer;
+    result = new ResultBuilder(part, runner, explainer);
     ladder = runner.ladder();
     unconfirmedRuns = runner.unconfirmedRuns();
     harderTests = new HarderTests(ladder);
@@ -120,7 +101,9 @@ public final class LadderClimb {
       Tasks.throwIfCanceled();
       failure = Optional.of(endRunsAndFindWrongData().orElseThrow(() -> noVerdict));
     }
-    return failure.isPresent() ? toFailure(failure.get()) : toPass();
+    return failure.isPresent()
+        ? result.toFailure(failure.get())
+        : result.toPass(official, search.describe());
   }
 
   private Optional<Outcome> findFailure() throws IOException {
@@ -133,7 +116,7 @@ public final class LadderClimb {
       failure = findFirstFailure(longPartition());
     }
     if (failure.isEmpty()) {
-      failure = findFirstFailure(pursuitTrials);
+      failure = pursueSmallTest();
     }
     if (failure.isEmpty()) {
       failure = pursueRandomIds();
@@ -210,12 +193,21 @@ public final class LadderClimb {
       if (outcome.hasFailed()) {
         return Optional.of(outcome);
       }
-      noteWeakness(outcome);
+      result.noteWeakness(outcome);
       official.add(outcome);
     }
-    noteCaveats();
+    result.noteCaveats(official);
     schedule.announceFullRuns(pursuitTrials);
     return Optional.empty();
+  }
+
+  private Optional<Outcome> pursueSmallTest() throws IOException {
+    try {
+      return findFirstFailure(pursuitTrials);
+    } catch (UserError e) {
+      result.noteNoVerdict("a repetition of a small test", e);
+      return Optional.empty();
+    }
   }
 
   private Optional<Outcome> pursueRandomIds() throws IOException {
@@ -234,7 +226,7 @@ public final class LadderClimb {
     } catch (UserError noVerdict) {
       Tasks.throwIfCanceled(); // Otherwise, the suspicion simply remains.
     }
-    noteWeakness(suspicion.get().toWeakness());
+    result.noteWeakness(suspicion.get().toWeakness());
     return Optional.empty();
   }
 
@@ -244,22 +236,28 @@ public final class LadderClimb {
    */
   private Optional<Outcome> searchOfficialSeeds() throws IOException {
     search.beginOfficialSeeds();
-    for (Trial trial : ladder.furtherOfficial()) {
-      if (!search.hasBudgetForOfficialRun()) {
-        break;
+    try {
+      for (Trial trial : ladder.furtherOfficial()) {
+        if (!search.hasBudgetForOfficialRun()) {
+          break;
+        }
+        Outcome outcome = await(trial);
+        if (outcome.isIncorrect()) {
+          return Optional.of(outcome);
+        }
+        result.noteWeakness(outcome.withOnly(UnconfirmedRuns::isWrongOrMissingData));
       }
-      Outcome outcome = await(trial);
-      if (outcome.isIncorrect()) {
-        return Optional.of(outcome);
-      }
-      noteWeakness(outcome.withOnly(UnconfirmedRuns::isWrongOrMissingData));
+    } catch (UserError e) {
+      result.noteNoVerdict("a further seed of the official test", e);
     }
     return Optional.empty();
   }
 
   /** Returns a failure only if a harder test of simulated nodes fails without its hardship too. */
   private Optional<Outcome> runHarderTests() throws IOException {
-    harderFailures = findFailureOfEachTest(harderTests.trials(official.get(0).transcript()));
+    List<Outcome> harderFailures =
+        findFailureOfEachTest(harderTests.trials(official.get(0).transcript()));
+    harderFailures.forEach(result::noteHarderFailure);
     if (!runner.isSimulated()) {
       return Optional.empty();
     }
@@ -338,130 +336,14 @@ public final class LadderClimb {
           failures.add(outcome);
           endedTests.add(trial.description());
         } else {
-          noteWeakness(outcome);
+          result.noteWeakness(outcome);
         }
       } catch (UserError e) {
-        Tasks.throwIfCanceled();
-        String reason =
-            e instanceof CannotSimulateException cause ? cause.reason() : e.getMessage();
-        caveats.add(
-            "not checked: %s, which has no verdict: %s".formatted(trial.description(), reason));
+        result.noteNoVerdict(trial.description(), e);
         endedTests.add(trial.description());
       }
     }
     return failures;
-  }
-
-  private PartResult toFailure(Outcome failure) {
-    String summary = failure.trial().description() + " fails";
-    if (ladder.hasFaultsBeyondCommands(failure.trial())) {
-      summary +=
-          ". The part's statement requires correctness under these faults, but its"
-              + " command for Maelstrom does not check that";
-    } else if (failure.isIncorrect()) {
-      summary += failure.sweep().remarkOnMaelstrom().map(remark -> ". " + remark).orElse("");
-    }
-    // The measurements of a wrong solution mean nothing.
-    Figures figures = failure.isIncorrect() ? Figures.NONE : failure.run().measured();
-    return new Failed(
-        explainer.explain(failure, summary),
-        handlerFailures.describe(),
-        figures,
-        PlatformDoubt.about(failure, runner));
-  }
-
-  /** Explains one weakness of a part that has passed, if it has any, and names the others. */
-  private PartResult toPass() {
-    runner.busyLoop().ifPresent(loop -> weakOutcomes.put(CommonAnomalies.BUSY_LOOP.name(), loop));
-    // A weakness that another test has shown is no rare bug, and has its own report.
-    List<Outcome> unconfirmed =
-        unconfirmedRuns.list().stream()
-            .filter(run -> !withoutKnownWeaknesses(run).valid())
-            .toList();
-    List<Outcome> weak = new ArrayList<>(harderFailures);
-    weak.addAll(weakOutcomes.values());
-    Optional<Finding> finding = Optional.empty();
-    if (!unconfirmed.isEmpty()) {
-      finding = Optional.of(explainUnconfirmed(unconfirmed));
-    } else if (!weak.isEmpty()) {
-      Outcome shown = weak.remove(0);
-      finding = Optional.of(explainer.explain(shown, summarizeWeakness(shown)));
-    }
-    Set<String> namedKinds = new HashSet<>();
-    finding.map(Finding::kind).ifPresent(namedKinds::add);
-    for (Outcome other : weak) {
-      Anomaly weakness = other.run().gravestAnomaly();
-      if (namedKinds.add(weakness.kind())) {
-        caveats.add(
-            "another weakness is %s: %s".formatted(weakness.kind(), weakness.evidence().summary()));
-      }
-    }
-    List<String> failures = handlerFailures.describe();
-    caveats.addAll(failures);
-    return new Passed(
-        Verdict.worstOf(official.stream().map(Outcome::verdict)),
-        runner.isSimulated(),
-        search.describe(),
-        official.get(0).run().measured(),
-        /* isWeak= */ finding.isPresent() || !failures.isEmpty(),
-        List.copyOf(caveats),
-        finding);
-  }
-
-  /** Explains the first of some unconfirmed runs, and names the others. */
-  private Finding explainUnconfirmed(List<Outcome> unconfirmed) {
-    Outcome shown = unconfirmed.get(0);
-    String summary =
-        shown.trial().description()
-            + " had an anomaly that no other run of that test has confirmed. The nodes have a rare bug";
-    if (!runner.isSimulated()
-        && !BusyMachine.isWrongDespiteAnyDelay(shown.run().gravestAnomaly(), shown.run())) {
-      summary += ", unless they were only slow to catch up or the machine was too busy";
-    }
-    Finding finding = explainer.explain(shown, summary);
-    // A report of several parts explains no weakness, and the next check will hardly repeat it.
-    finding
-        .runFiles()
-        .ifPresent(directory -> caveats.add("the unconfirmed run is kept in " + directory));
-    for (Outcome other : unconfirmed.subList(1, unconfirmed.size())) {
-      Anomaly anomaly = other.run().gravestAnomaly();
-      caveats.add(
-          "another unconfirmed run, of %s, had the anomaly %s: %s"
-              .formatted(
-                  other.trial().description(), anomaly.kind(), anomaly.evidence().summary()));
-    }
-    return finding;
-  }
-
-  private static String summarizeWeakness(Outcome weak) {
-    return weak.trial().description()
-        + (weak.hasFailed()
-            ? ", which is harder than the official test, fails"
-            : " shows a weakness");
-  }
-
-  private void noteCaveats() {
-    for (Outcome outcome : official) {
-      caveats.addAll(outcome.sweep().caveats());
-      OfficialAdvice.describeNarrowMargin(outcome.run().measured(), outcome.sweep().limits())
-          .ifPresent(caveats::add);
-    }
-    runner
-        .preemptionObstacle()
-        .ifPresent(reason -> caveats.add("not checked: preemption, because " + reason));
-    Optional<String> store = part.config(PartConfig.class).check().store();
-    if (store.isPresent()
-        && official.stream().noneMatch(outcome -> outcome.hasMessageTo(store.get()))) {
-      caveats.add(
-          "the challenge asks for a solution on %s, which these nodes never use"
-              .formatted(store.get()));
-    }
-  }
-
-  private void noteWeakness(Outcome passed) {
-    if (!passed.run().valid() && !ladder.hasFewerNodes(passed.trial())) {
-      weakOutcomes.putIfAbsent(passed.run().gravestAnomaly().kind(), passed);
-    }
   }
 
   /**
@@ -474,7 +356,7 @@ public final class LadderClimb {
       Outcome outcome = await(trial);
       if (!outcome.hasFailed()) {
         unconfirmed = Optional.empty();
-        noteWeakness(outcome);
+        result.noteWeakness(outcome);
         warnIfOverLimits(outcome);
       } else if (ladder.hasFewerNodes(trial)) {
         unconfirmed = Optional.of(outcome);
@@ -514,7 +396,7 @@ public final class LadderClimb {
   /** Runs a trial, and repeats it with more time if the nodes may only have been slow. */
   private Outcome awaitWithTimeForBacklog(Trial trial) throws IOException {
     Outcome outcome = awaitOnce(trial);
-    Run withoutKnown = withoutKnownWeaknesses(outcome);
+    Run withoutKnown = result.withoutKnownWeaknesses(outcome);
     Optional<Trial> patient = TrialJudge.withTimeForBacklog(trial, withoutKnown);
     if (patient.isEmpty()) {
       return outcome;
@@ -527,7 +409,7 @@ public final class LadderClimb {
     if (runner.isSimulated()) {
       // The second run has continued the first one, and so proves that its data was only late.
       unconfirmedRuns.confirm(outcome);
-      caveats.add(
+      result.noteCaveat(
           "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
               .formatted(trial.test().get(TestOption.RECOVERY)));
     } else {
@@ -536,18 +418,12 @@ public final class LadderClimb {
     return withMoreTime;
   }
 
-  private Run withoutKnownWeaknesses(Outcome outcome) {
-    return outcome.run().without(anomaly -> weakOutcomes.containsKey(anomaly.kind()));
-  }
-
   private Outcome awaitOnce(Trial trial) throws IOException {
     runner.progress().await(trial, search.workLeft(), search.extraTimeLeft());
     Outcome outcome = schedule.await(trial);
     latestTranscript = outcome.transcript();
     search.count(outcome);
-    if (runner.runsBeans() && !ladder.hasFewerNodes(trial)) {
-      handlerFailures.count(outcome.transcript());
-    }
+    result.noteHandlerFailures(outcome);
     return outcome;
   }
 }

@@ -171,7 +171,7 @@ final class PartProgress {
       for (Trial trial : stage) {
         if (!ended.contains(trial)) {
           LatestRun run = latestRuns.get(trial);
-          long left =
+          double left =
               (run != null ? run.progress() : new RunProgress(trial.test(), nanoTime))
                   .secondsLeft();
           ofLongestTrial = Math.max(ofLongestTrial, left);

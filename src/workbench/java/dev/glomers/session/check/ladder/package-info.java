@@ -10,7 +10,8 @@
  * fails. A {@code TrialSchedule} decides when each trial starts, the {@code TrialRunner} runs it,
  * and the {@code TrialJudge} decides which of its anomalies count. {@code UnconfirmedRuns} keeps
  * each run with wrong or missing data that a repetition has replaced. {@code Pursuit} and {@code
- * RandomIds} ask for more runs if an earlier run hints at a rare bug. {@code FailureExplainer} then
- * makes a {@code Finding} of a failure or a weakness.
+ * RandomIds} ask for more runs if an earlier run hints at a rare bug. The {@code ResultBuilder}
+ * collects the weaknesses, and its {@code FailureExplainer} then makes a {@code Finding} of a
+ * failure or a weakness.
  */
 package dev.glomers.session.check.ladder;
