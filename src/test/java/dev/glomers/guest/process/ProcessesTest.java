@@ -149,7 +149,7 @@ class ProcessesTest {
       delimiter = '|',
       value = {
         "EXITS | ended   | n0 exited by itself with exit status 3; its last line on"
-            + " stderr: out of \033[31mmemory",
+            + " stderr: out of memory",
         "IGNORES_INIT | no-init | n0 did not reply to init within 1 s",
         "REFUSES_INIT | no-init | n0 did not accept init: not me it has written nothing to"
             + " stderr",
