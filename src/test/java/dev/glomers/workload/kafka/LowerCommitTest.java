@@ -10,6 +10,7 @@ import dev.glomers.workload.freedom.CorrectNode;
 import dev.glomers.workload.freedom.CorrectNodes;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,9 +23,7 @@ class LowerCommitTest {
   @ParameterizedTest
   @MethodSource("logs")
   void probeExposesOnlyTheNodesThatOverwriteACommit(CorrectNode node) {
-    OfficialTest test =
-        Parts.find().get("5a").tests().get(0).but().concurrency("1").timeLimit(1).build();
-    Simulation simulation = Simulation.of(test, node.nodes());
+    Simulation simulation = simulationOf(node);
     List<String> withoutProbe = kindsOf(simulation);
 
     List<String> added =
@@ -35,6 +34,24 @@ class LowerCommitTest {
     assertThat(added)
         .isEqualTo(
             node.name().equals("kafka-last-commit-wins") ? List.of("commit-went-back") : List.of());
+  }
+
+  @Test
+  void evidenceHasTheListingAndBothCommits() {
+    CorrectNode node =
+        logs().filter(log -> log.name().equals("kafka-last-commit-wins")).findFirst().orElseThrow();
+
+    Anomaly anomaly = simulationOf(node).provokingWeaknesses().run(1).gravestAnomaly();
+
+    assertThat(anomaly.evidence().operations())
+        .extracting(operation -> operation.request().getClass().getSimpleName())
+        .containsExactly("Assign", "Poll", "CommitLower");
+  }
+
+  private static Simulation simulationOf(CorrectNode node) {
+    OfficialTest test =
+        Parts.find().get("5a").tests().get(0).but().concurrency("1").timeLimit(1).build();
+    return Simulation.of(test, node.nodes());
   }
 
   private static List<String> kindsOf(Simulation simulation) {

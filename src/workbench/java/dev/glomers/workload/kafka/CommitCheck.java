@@ -3,6 +3,7 @@ package dev.glomers.workload.kafka;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.kafka.KafkaHistory.KnownOffset;
+import dev.glomers.workload.kafka.KafkaWorkload.CommitLower;
 import dev.glomers.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.workload.kafka.KafkaWorkload.Poll;
 import dev.glomers.workload.kafka.OffsetListing.Bounds;
@@ -178,13 +179,18 @@ final class CommitCheck {
         .orElse(null);
   }
 
-  /** Returns the last poll that committed a listed offset before the listing ended, if any. */
+  /** Returns the last operation that committed a listed offset before the listing ended, if any. */
   private @Nullable Operation lastToCommit(int key, @Nullable Long listed, Operation listing) {
     if (listed == null) {
       return null;
     }
-    return confirmationsOf(key, listed)
-        .filter(other -> other.request() instanceof Poll && !listing.endedBefore(other))
+    Stream<Operation> polls =
+        confirmationsOf(key, listed).filter(other -> other.request() instanceof Poll);
+    Stream<Operation> probe =
+        history.lowerCommit().stream()
+            .filter(other -> other.request().equals(new CommitLower(key, listed)));
+    return Stream.concat(polls, probe)
+        .filter(other -> !listing.endedBefore(other))
         .max(Comparator.comparingInt(Operation::completion))
         .orElse(null);
   }

@@ -116,12 +116,11 @@ final class KafkaClient implements Client {
             });
   }
 
-  /** A node may refuse the lower offset, so the listing follows whatever the reply is. */
-  private CompletionStage<OffsetListing> commitLower(CommitLower commit) {
+  /** A node may refuse the lower offset, so this probe never fails. */
+  private CompletionStage<CommitOffsetsOk> commitLower(CommitLower commit) {
     return connection
         .call(new CommitOffsets(Map.of(commit.key(), commit.offset())), CommitOffsetsOk.class)
-        .exceptionally(refusal -> new CommitOffsetsOk())
-        .thenCompose(unused -> listCommittedOffsets(List.of(commit.key())));
+        .exceptionally(refusal -> new CommitOffsetsOk());
   }
 
   private CompletionStage<? extends @Nullable Object> assign(Assign assign) {

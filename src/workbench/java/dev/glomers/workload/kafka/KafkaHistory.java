@@ -4,6 +4,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;
+import dev.glomers.workload.kafka.KafkaWorkload.CommitLower;
 import dev.glomers.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.workload.kafka.KafkaWorkload.SendOk;
 import java.util.ArrayDeque;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,6 +39,7 @@ final class KafkaHistory {
   private final Map<Integer, Operation> lastFinalOperationByThread = new TreeMap<>();
   private final Set<Integer> threadsWithoutFinalKeys = new HashSet<>();
   private @Nullable Operation lastPoll;
+  private @Nullable Operation lowerCommit;
   private long acknowledgedSendCount;
 
   /** The successful poll operation that received each reply with messages, by the reply's index. */
@@ -100,6 +103,8 @@ final class KafkaHistory {
     } else if (operation.isOk() && operation.request() instanceof Assign) {
       assignsAndSends.add(operation);
       assignsAndPolls.add(operation);
+    } else if (operation.request() instanceof CommitLower) {
+      lowerCommit = operation;
     } else if (operation.failedRequestType().equals("commit_offsets")) {
       failedCommitsOf(operation.process()).add(operation);
     }
@@ -151,6 +156,11 @@ final class KafkaHistory {
 
   private static int keyOf(Operation send) {
     return send.request(Send.class).key();
+  }
+
+  /** Returns the probe that has committed a lower offset, if the run has one. */
+  Optional<Operation> lowerCommit() {
+    return Optional.ofNullable(lowerCommit);
   }
 
   /** Returns the successful assignments and all sends in the order of invocation. */

@@ -151,8 +151,8 @@ public final class KafkaWorkload implements Workload {
   }
 
   /**
-   * The probe that commits an old offset of a key, as a slow consumer would, and then lists the
-   * key's committed offset. Maelstrom's clients cause such a commit only by a race.
+   * The probe that commits an old offset of a key, as a slow consumer would. Maelstrom's clients
+   * cause such a commit only by a race.
    */
   record CommitLower(int key, long offset) {}
 
@@ -226,7 +226,9 @@ public final class KafkaWorkload implements Workload {
     return switch (step) {
       case 0 -> Optional.of(new Poll());
       case 1 -> Optional.of(drawSend());
-      case 2 -> probesWithLowerCommit && thread == 0 ? findLowerCommit() : Optional.empty();
+      case 2 -> findLowerCommit(thread).map(Record.class::cast);
+      // An assignment lists the committed offsets of its keys.
+      case 3 -> findLowerCommit(thread).map(commit -> new Assign(List.of(commit.key()), false));
       default -> Optional.empty();
     };
   }
@@ -239,7 +241,10 @@ public final class KafkaWorkload implements Workload {
   /**
    * Chooses the oldest key that can go back, because no other probe's commit will raise it again.
    */
-  private Optional<Record> findLowerCommit() {
+  private Optional<CommitLower> findLowerCommit(int thread) {
+    if (!probesWithLowerCommit || thread != 0) {
+      return Optional.empty();
+    }
     return pollReplies.stream()
         .flatMap(reply -> reply.batches().stream())
         .filter(batch -> batch.entries().size() > 1)
