@@ -44,7 +44,7 @@ class ProcessesIT {
   void nodeThatCrashesIsInvalidAndItsStderrIsShown() throws Exception {
     Process process = start(Behavior.EXITS, "--time-limit", "1", "--seed", "5");
     assertThat(InProcess.unwrapped(output(process)))
-        .contains("n0 exited by itself with exit status 3", "out of \\u001b[31mmemory")
+        .contains("n0 exited by itself with exit status 3", "stderr: out of memory")
         .contains("to try again: glomers test -w echo", "--seed 5 -- ");
     assertThat(process.waitFor()).isEqualTo(1);
   }
