@@ -120,7 +120,7 @@ class LauncherIT extends LauncherFixture {
   void unusableClassArchiveIsSilentlyIgnored() throws Exception {
     Path copy = copyBuild("copy");
     Path archive = copy.resolve("quarkus-app/glomers.jsa");
-    Files.delete(archive);
+    Files.deleteIfExists(archive);
     Files.writeString(archive, "of another JDK");
     assertEchoesQuietly(run(Map.of(), INIT + ECHO, copy.resolve("nodes/1-echo").toString()));
     assertThat(run(Map.of(), "", copy.resolve("glomers").toString(), "parts"))
