@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a learner reads about each part of the unsolved Quarkus starter. */
 class CheckReportTest {
@@ -68,12 +69,13 @@ class CheckReportTest {
 
   /** Returns the report on a plain check in which only one part has a result. */
   private static List<String> reportOn(String number) {
+    return reportOn(statusOf(number));
+  }
+
+  private static List<String> reportOn(PartStatus status) {
     CheckResult result =
         new CheckResult(
-            allParts.spec(),
-            allParts.shownParts(),
-            allParts.askedParts(),
-            List.of(statusOf(number)));
+            allParts.spec(), allParts.shownParts(), allParts.askedParts(), List.of(status));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result)
         .print(0, Duration.ZERO);
@@ -100,6 +102,23 @@ class CheckReportTest {
             unwrap(StatusText.taskOf(status.part(), Layout.current())),
             "Node.java",
             status.result().finding().orElseThrow().headline());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 20, 30})
+  void longPathIsNotBrokenWithinTheNameOfTheFile(int depth) {
+    String fileName = "AnAppendOnlyLogForEachKeyInTheStyleOfKafka.java";
+    PartStatus kafka = statusOf("5a");
+    PartStatus status =
+        new PartStatus(
+            kafka.part(),
+            "../".repeat(depth) + fileName,
+            kafka.isBean(),
+            kafka.result(),
+            kafka.origin(),
+            kafka.otherPrograms());
+
+    assertThat(unwrap(reportOn(status))).containsSubsequence("your program:", fileName);
   }
 
   @Test

@@ -88,7 +88,7 @@ public record CheckReport(Console out, CheckResult result) {
     } else {
       printExplanation(status);
       printTask(status.part());
-      out.printCommand("your program:", status.programName());
+      Layout.current().item("  your program: " + status.programName()).forEach(out::println);
       printHints(status, hintCount, searchOption);
       printConclusion(List.of(group));
     }
