@@ -31,16 +31,20 @@ claim_entry() {
   entry=$cache/$(ls -iLn "$jdk_java" | cksum | cut -d ' ' -f 1)
   # What a killed start has left
   find "$entry" -prune -mmin +5 -exec rm -rf {} +
+  # A replaced build that is started again has lost its archive
+  rm "$cache/replaced" && rm -rf "$entry"
   mkdir -p "$cache" && mkdir "$entry"
 } 2>/dev/null
 
 # Each build has another checksum, so the cache would otherwise grow with every build of a project.
-# A command such as check --watch may still need the jar of an earlier build, which stays for a day.
+# A command such as check --watch may still need the jar of a replaced build, which stays for a day.
 remove_earlier_builds() {
   for origin in "$cache_root"/*/origin; do
-    if [ "$origin" != "$cache/origin" ] && [ -e "$origin" ] && [ "$(cat "$origin")" = "$app" ]; then
-      rm -f "${origin%/*}"/*/glomers.jdk "${origin%/*}"/*/glomers.jsa
-      [ -z "$(find "$origin" -mtime +0)" ] || rm -rf "${origin%/*}"
+    build=${origin%/*}
+    if [ "$build" != "$cache" ] && [ -e "$origin" ] && [ "$(cat "$origin")" = "$app" ]; then
+      rm -f "$build"/*/glomers.jdk "$build"/*/glomers.jsa
+      [ -e "$build/replaced" ] || touch "$build/replaced"
+      [ -z "$(find "$build/replaced" -mtime +0)" ] || rm -rf "$build"
     fi
   done
 }

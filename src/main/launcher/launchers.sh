@@ -41,7 +41,7 @@ chmod +x glomers nodes/*
 # Maelstrom may start 25 nodes right after the build, so the build fills the cache if they need it.
 provide_archive() (
   set +e
-  app=$(cd -P quarkus-app && pwd)
+  app=$(CDPATH='' cd -P quarkus-app && pwd)
   no_archive=
   # shellcheck source=src/main/launcher/jdk.sh
   . "$launcher/jdk.sh"

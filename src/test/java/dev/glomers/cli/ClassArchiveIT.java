@@ -94,20 +94,39 @@ class ClassArchiveIT extends LauncherFixture {
 
   @Test
   @Tag("long")
-  void cacheKeepsTheJarOfAnEarlierBuildOnlyForADay() throws Exception {
+  void cacheKeepsTheJarOfAnOldBuildForADayAfterItIsReplaced() throws Exception {
     Path cache = useFakeJdkAndCache("cache");
     Path target = copyBuild("my clone");
-    Path jar = target.resolve("quarkus-app/quarkus-run.jar");
     finishBuild(target);
-    Files.setLastModifiedTime(filesNamed("origin", cache).get(0), FileTime.fromMillis(0));
 
-    for (String content : List.of("the second build", "the third build")) {
-      Files.writeString(jar, content);
-      finishBuild(target);
-    }
+    makeAllFilesOld(cache);
+    buildAnotherJar(target, "the second build");
+    assertThat(filesNamed("quarkus-run.jar", cache)).hasSize(2);
 
+    makeAllFilesOld(cache);
+    buildAnotherJar(target, "the third build");
     assertThat(filesNamed("quarkus-run.jar", cache)).hasSize(2);
     assertThat(filesNamed("glomers.jsa", cache)).hasSize(1);
+  }
+
+  @Test
+  @Tag("long")
+  void replacedBuildThatReturnsGetsAnArchiveAgain() throws Exception {
+    useFakeJdkAndCache("cache");
+    Path target = copyBuild("my clone");
+    buildAnotherJar(target, "the first build");
+    buildAnotherJar(target, "the second build");
+
+    assertThat(buildAnotherJar(target, "the first build")).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void buildFindsItsArchiveDespiteASearchPathForCd() throws Exception {
+    useFakeJdkAndCache("cache");
+    variables.put("CDPATH", ".");
+
+    assertThat(finishBuild(copyBuild("my clone"))).isEmpty();
   }
 
   @Test
@@ -142,6 +161,19 @@ class ClassArchiveIT extends LauncherFixture {
     Result result = new Shell(target, variables).run("", "sh", "quarkus-app/launcher/launchers.sh");
     assertThat(result.status()).as(result.err()).isZero();
     return result.out() + result.err();
+  }
+
+  private String buildAnotherJar(Path target, String content) throws Exception {
+    Files.writeString(target.resolve("quarkus-app/quarkus-run.jar"), content);
+    return finishBuild(target);
+  }
+
+  private static void makeAllFilesOld(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.toList()) {
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+      }
+    }
   }
 
   private static List<Path> filesNamed(String name, Path directory) throws IOException {

@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.cli.Shell.Result;
 import java.io.IOException;
@@ -63,12 +64,14 @@ class JdkChoiceIT {
   }
 
   @Test
-  void shimThatSelectsTheBuildJdkUsesTheSameClassArchiveAsThatJdk() throws Exception {
+  void shimThatSelectsTheBuildJdkUsesTheClassArchiveOfTheBuild() throws Exception {
+    assumeTrue(
+        Files.exists(Path.of(Shell.GLOMERS).resolveSibling("quarkus-app/glomers.jsa")),
+        "JDK 17 makes no archive in a path with a space or an accent");
     variables.put("XDG_CACHE_HOME", "/dev/null");
     variables.put("SELECTED_JDK", System.getProperty("java.home"));
-    String sourceBehindShim = sourceOfMainClass();
-    variables.put("JAVA_HOME", System.getProperty("java.home"));
-    assertThat(sourceBehindShim).isEqualTo(sourceOfMainClass());
+
+    assertThat(sourceOfMainClass()).isEqualTo("shared objects file");
   }
 
   @Test
