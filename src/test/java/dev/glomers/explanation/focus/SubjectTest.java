@@ -18,6 +18,9 @@ class SubjectTest {
     "n0/log/7, 7, true",
     "v1/log-7, 7, true",
     "v1/log-7, 1, false",
+    "kafka:v1:log:7, 7, true",
+    "kafka:v1:log:7, 1, false",
+    "v1/7, 1, false",
     "n1-7, 7, false"
   })
   void nameInAStoreBelongsToTheKeyThatItsFirstOwnNumberNames(

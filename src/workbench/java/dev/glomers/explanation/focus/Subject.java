@@ -30,14 +30,16 @@ public record Subject(OptionalLong key, OptionalLong value) {
   /** Matches a number in a name, or else the ID of a node or a client, whose digits are no key. */
   private static final Pattern NUMBER_OR_ID = Pattern.compile("(?<![a-zA-Z])[nc]\\d+|\\d+");
 
+  /** Matches a node's ID or a version that a word follows, as in {@code v1/log-7}. */
+  private static final Pattern NAMESPACE =
+      Pattern.compile("(?<![a-zA-Z])[nv]\\d+(?=[^a-zA-Z\\d]+[a-zA-Z])");
+
   /**
-   * Matches a name up to its key, which is its first number, as in {@code entry/7/3}. A unique ID
-   * such as {@code n1-7} or {@code 7fa3} has no key. A prefix such as {@code n0/} or {@code v1/}
-   * before a word is no key either.
+   * Matches a name up to its key, which is its first number, as in {@code entry/7/3}. In a name
+   * such as {@code n1-7}, {@code v1/7} or {@code 7fa3}, no number is certainly a key.
    */
   private static final Pattern NAME_FROM_KEY =
-      Pattern.compile(
-          "(?:\"[nv]\\d+[^a-zA-Z\\d]+(?=[a-zA-Z]))?+" + "\\D*+(?<![^a-zA-Z]n)(\\d++)(?![a-zA-Z])");
+      Pattern.compile("\\D*+(?<![^a-zA-Z][nv])(\\d++)(?![a-zA-Z])");
 
   /**
    * Returns whether a message contains the value and, if there is a key, also the key. A reply need
@@ -142,8 +144,9 @@ public record Subject(OptionalLong key, OptionalLong value) {
   }
 
   private static Optional<String> findAddressedKey(RecordedMessage request) {
-    Matcher name = NAME_FROM_KEY.matcher(request.body().get("key").toString());
-    return name.lookingAt() ? Optional.of(name.group(1)) : Optional.empty();
+    String name = NAMESPACE.matcher(request.body().get("key").toString()).replaceAll("");
+    Matcher start = NAME_FROM_KEY.matcher(name);
+    return start.lookingAt() ? Optional.of(start.group(1)) : Optional.empty();
   }
 
   /** Searches the text of a message, which spares most messages the parser. */
