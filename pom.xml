@@ -374,6 +374,10 @@
 
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Reports adapt to the terminal's height, so tests must not inherit it -->
+          <excludedEnvironmentVariables>LINES</excludedEnvironmentVariables>
+        </configuration>
         <executions>
           <execution>
             <!-- Test classes run in parallel, with one thread for each core -->
@@ -410,6 +414,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <forkCount>2</forkCount>
+          <excludedEnvironmentVariables>LINES</excludedEnvironmentVariables>
           <!-- The longest class, QuarkusProjectIT, must start early, or one fork would idle at the end -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>

@@ -27,8 +27,9 @@ class FirstScreenIT extends LauncherFixture {
 
   private void assertFirstCheckFits(Path project, String program) throws Exception {
     String script = "cd \"$0\" && COLUMNS=80 LINES=24 \"$1\" check 2>&1";
+    String repository = "-Dmaven.repo.local=" + System.getProperty("build.repository");
     List<String> lines =
-        new Shell(workDirectory, Map.of())
+        new Shell(workDirectory, Map.of("MAVEN_ARGS", repository))
             .run("", "sh", "-c", script, project.toString(), Shell.GLOMERS)
             .out()
             .lines()
