@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.session.check.ladder.BroadcastHabits;
 import dev.glomers.session.check.ladder.IdHabits;
 import dev.glomers.simulation.check.HistoryExample;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -105,8 +107,15 @@ class AnomaliesReferenceTest {
     }
   }
 
+  /** An example of the type "check" searches many seeds, so the quick suite leaves it out. */
+  static Stream<AnomalyExample> examplesToRun() throws IOException {
+    return Suite.choose(
+        examples().stream().filter(example -> !example.type().startsWith("check")),
+        examples().stream());
+  }
+
   @ParameterizedTest(name = "{0}")
-  @MethodSource("examples")
+  @MethodSource("examplesToRun")
   void exampleCausesItsAnomalyAndMaelstromChecksItAsDeclared(
       AnomalyExample example, @TempDir Path directory) throws IOException {
     AnomalyKind kind = example.shownKind();

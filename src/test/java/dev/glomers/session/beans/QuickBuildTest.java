@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +152,7 @@ class QuickBuildTest {
   }
 
   @Test
+  @Tag("long")
   void endlessStaticInitializerIsReportedAtItsLine() throws Exception {
     starter.writeEcho(
         "static List<Long> all = new ArrayList<>(); static { while (all.isEmpty()) {} }",

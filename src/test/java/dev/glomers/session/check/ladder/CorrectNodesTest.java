@@ -39,13 +39,22 @@ class CorrectNodesTest {
           "txn-arrival-order", Set.of("diverged"),
           "txn-arbitrary-write-order", Set.of("ignored-write"));
 
+  private static final Set<String> ONE_NODE_PARTS = Set.of("1", "3a", "5a", "6a");
+
   static Stream<Arguments> nodesAndParts() {
     return CorrectNodes.all().stream()
         .flatMap(node -> node.parts().stream().map(part -> Arguments.of(node, part)));
   }
 
+  /** A check searches many seeds, so the quick suite checks only the parts with a single node. */
+  static Stream<Arguments> nodesAndPartsToCheck() {
+    return Suite.choose(
+        nodesAndParts().filter(arguments -> ONE_NODE_PARTS.contains(arguments.get()[1])),
+        nodesAndParts());
+  }
+
   @ParameterizedTest(name = "{0} in {1}")
-  @MethodSource("nodesAndParts")
+  @MethodSource("nodesAndPartsToCheck")
   void checkPassesThePart(CorrectNode node, String number, @TempDir Path directory)
       throws Exception {
     // In the long profile, officialTestsFindAtMostTheKnownWeaknesses covers the official rates.

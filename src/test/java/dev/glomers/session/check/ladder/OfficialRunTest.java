@@ -2,6 +2,7 @@ package dev.glomers.session.check.ladder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
@@ -25,10 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the run that a check makes of an official test, and what the check says about it. */
 class OfficialRunTest {
@@ -62,14 +65,19 @@ class OfficialRunTest {
   }
 
   @Test
+  @Tag("long")
   void queueThatFillsOnlyInTheLongestPartitionIsFound() throws IOException {
     PartResult result = checkRegisters(/* batchSize= */ 1000, /* queueCapacity= */ 700);
 
     assertThat(FactoryNodes.summaryOf(result)).startsWith("the official test ");
   }
 
+  static List<String> cheapParts() {
+    return Suite.choose(List.of("1"), List.of("1", "3b", "3c"));
+  }
+
   @ParameterizedTest
-  @CsvSource({"1", "3b", "3c"})
+  @MethodSource("cheapParts")
   void cheapOfficialTestRunsWithThirtyUnchangedSeeds(String number) throws IOException {
     Part part = Parts.find().get(number).with(Map.of(Solution.PROPERTY, "textbook"));
     Set<Long> seeds = new TreeSet<>();
@@ -101,6 +109,7 @@ class OfficialRunTest {
   }
 
   @Test
+  @Tag("long")
   void nodeThatIsOnlySlowToCatchUpPassesWithAdvice() throws IOException {
     PartResult result = checkRegisters(/* batchSize= */ 7, Integer.MAX_VALUE);
 
@@ -111,6 +120,7 @@ class OfficialRunTest {
   }
 
   @Test
+  @Tag("long")
   void anomalyOfRealProcessesThatDoesNotRecurRemainsAWeakness() throws IOException {
     FactoryNodes slow =
         new FactoryNodes(

@@ -74,6 +74,7 @@ class RandomIdsTest {
   }
 
   @Test
+  @Tag("long")
   void idsThatCollideOnlyInAVeryLongRunAreAWeaknessWithTheirChance() throws IOException {
     PartResult result = check(IdHabits.DRAWS_SIX_LETTERS_OF_BASE_64);
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the probe tells traffic that grows without bound from traffic that is only heavy. */
@@ -74,6 +75,7 @@ class StormProbeTest {
   }
 
   @Test
+  @Tag("long")
   void heavyTrafficOfTimersIsNoStormAlthoughOtherMessagesAreForwarded() {
     assertThat(probe(/* hops= */ 3, /* messagesPerTick= */ 10)).isEmpty();
   }

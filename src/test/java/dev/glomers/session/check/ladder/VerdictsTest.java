@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("long")
   void broadcastWithoutRetriesIsAWeaknessOf3e() throws Exception {
     PartResult result =
         check("3e", node -> new BatchesWithoutRetries(node, Duration.ofSeconds(1), 1));
@@ -137,6 +139,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("long")
   void timeoutsAreAWeaknessWithTheirNumber() throws Exception {
     When forASecond = (node, now) -> now.toSeconds() == 8;
     PartResult result =
@@ -200,6 +203,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("long")
   void failureOfOneHarderTestDoesNotStopTheOthers() throws Exception {
     FactoryNodes withoutRetries =
         new FactoryNodes(node -> new BatchesWithoutRetries(node, Duration.ofSeconds(1), 1));
@@ -243,6 +247,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("long")
   void raceThatNeedsAVerySlowStoreStaysAWeakness() throws Exception {
     PartResult result = check("2", node -> idsUnderALease(node, /* leaseMillis= */ 200));
 
@@ -320,6 +325,7 @@ class VerdictsTest {
   }
 
   @Test
+  @Tag("long")
   void valuesThatCirculateFailThePartWithTheMessagesOfTheLoop() throws Exception {
     PartResult result = check("3b", BroadcastHabits.forwardingEverything());
 

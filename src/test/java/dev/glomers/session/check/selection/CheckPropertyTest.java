@@ -74,7 +74,7 @@ class CheckPropertyTest {
   private final List<String> log = new ArrayList<>();
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Suite.choose(3, 10, 300));
+    return LongStream.rangeClosed(1, Suite.choose(1, 10, 300));
   }
 
   @ParameterizedTest(name = "seed {0}")
