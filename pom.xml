@@ -478,6 +478,36 @@
       </properties>
     </profile>
 
+    <!-- Without a locale, as in a bare container, the tests could use only ASCII in files and paths -->
+    <profile>
+      <id>no-locale</id>
+      <activation>
+        <property>
+          <name>!env.LANG</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <LANG>C.UTF-8</LANG>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <LANG>C.UTF-8</LANG>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- -Plong -Dexhaustive runs all seeds and all cases of each matrix. The class Suite reads the
          property too. -->
     <profile>
