@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * unreachable node.
  *
  * <p>With {@code glomers.gossip.acknowledge=received}, a crash may lose an acknowledged add.
- * Whatever its durability, a restarted node first fetches the totals from its peers, if its
+ * Without a store, a restarted node first fetches the totals from its peers, if its
  * acknowledgements promise that a peer holds each add.
  *
  * <h2>Cost</h2>

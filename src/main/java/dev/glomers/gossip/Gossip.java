@@ -103,8 +103,8 @@ public final class Gossip {
   }
 
   /**
-   * Returns whether this node persists each item before it sends the item. That is no promise of
-   * what a restarted node recovers, because a journal can be lost or outdated.
+   * Returns whether this node persists each item before it sends the item. A restarted node then
+   * recovers everything that it had sent before it crashed, unless its journal is lost or outdated.
    */
   public boolean isDurable() {
     return switch (config.durability()) {
@@ -117,7 +117,8 @@ public final class Gossip {
 
   /**
    * Starts replication on this node, after recovering the items that earlier incarnations (runs of
-   * this node's process) persisted. The number of the new incarnation comes from the wall clock.
+   * this node's process) persisted. A key-value store also supplies the number of the new
+   * incarnation. Otherwise the number comes from the wall clock.
    *
    * @param items creates the application's state, which receives the replicated items
    * @return the application's state, once it has received all recovered items
@@ -179,9 +180,8 @@ public final class Gossip {
       Function<Replication, I> createItems) {
     TuningWarnings.of(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletableFuture<Replication> started = new NonBlockingFuture<>();
-    CompletableFuture<HistoryCheck> receiver = new NonBlockingFuture<>();
-    on.message(Batch.class, receiver, HistoryCheck::onBatch);
-    on.message(Sync.class, receiver, HistoryCheck::onSync);
+    on.message(Batch.class, started, Replication::onBatch);
+    on.message(Sync.class, started, Replication::onSync);
     on.beforeExit(
         "confirm that its last items are stored",
         () ->
@@ -210,19 +210,12 @@ public final class Gossip {
                       createAndKeepItems);
               on.observe(replication);
               started.complete(replication);
-              return state.thenApply(
-                  items -> {
-                    boolean isFromJournal = config.durability() == Durability.DISK;
-                    receiver.complete(
-                        new HistoryCheck(replication, items, recovery.extents(), isFromJournal));
-                    return items;
-                  });
+              return state;
             });
     result.whenComplete(
         (unused, failure) -> {
           if (failure != null) {
             started.completeExceptionally(failure);
-            receiver.completeExceptionally(failure);
           }
         });
     return result;

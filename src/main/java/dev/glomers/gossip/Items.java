@@ -17,7 +17,10 @@ public interface Items extends Observed {
    *     that node's {@link Replication#incarnation}.
    * @param position the item's position in the log, counted from 1
    * @param item the item, or {@link Json#NULL} for a dropped item or for the placeholder with which
-   *     a restarted node announces itself if {@link #wantStability} is true
+   *     a restarted node announces itself if {@link #wantStability} is true. A node also adds that
+   *     placeholder at its first start if it cannot rule out an earlier run: with the durability
+   *     {@code memory} or {@code disk}, or if it has to retry its first request to a key-value
+   *     store.
    */
   void take(String incarnation, int position, Json item);
 
@@ -29,8 +32,8 @@ public interface Items extends Observed {
   default void stable(String incarnation, int length) {}
 
   /**
-   * The engine calls this method if it stops replicating for good, because the node's journal would
-   * break the guarantee of {@link #stable}. The application should then refuse all requests.
+   * The engine never stops replicating, and so never calls this method. The method remains because
+   * released programs override it.
    */
   default void stopped(String cause) {}
 

@@ -17,7 +17,7 @@ import dev.glomers.gossip.scheduling.Membership;
 import dev.glomers.gossip.scheduling.Outbox;
 import dev.glomers.gossip.scheduling.Repair;
 import dev.glomers.gossip.scheduling.Repair.CatchUpFrom;
-import dev.glomers.gossip.scheduling.StallDetector;
+import dev.glomers.gossip.scheduling.WriteStallDetector;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
@@ -46,10 +46,12 @@ public final class Replication implements Observed {
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final GossipConfig config;
+  private final boolean persistBeforeSending;
+  private final boolean hasRecovered;
   private final Items items;
   private final Replica replica;
   private final Membership membership;
-  private final StallDetector stall;
+  private final WriteStallDetector stall;
   private final Outbox outbox;
   private final Repair repair;
   private final StabilityTracker stability;
@@ -74,6 +76,7 @@ public final class Replication implements Observed {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
+    this.persistBeforeSending = persistBeforeSending;
     // The replica must exist first, because createItems may call incarnation() or length().
     replica = new Replica(incarnations, this::dropsItems);
     items = createItems.apply(this);
@@ -81,16 +84,16 @@ public final class Replication implements Observed {
         config.topology() == Topology.STAR
             ? Membership.star(cluster, config, replica, scheduler.now())
             : Membership.mesh(cluster, config, replica, scheduler.now());
-    stall = new StallDetector(replica, config.storeDelay());
+    stall = new WriteStallDetector(replica, config.storeDelay());
     outbox = new Outbox(bus, scheduler, config, replica, membership, stall);
     repair = new Repair(scheduler, config, replica, membership, outbox);
     stability = new StabilityTracker(config, items, replica, membership);
     clientAcks = new ClientAcks(config, replica, membership, stability);
 
-    applyAll(
-        Encoding.decode(recovery.extents()).stream()
-            .filter(each -> mayRecover(each, cluster))
-            .toList());
+    applyAll(Encoding.decode(recovery.extents()));
+    boolean mayHaveLostJournal =
+        config.durability() == Durability.DISK && recovery.extents().isEmpty();
+    hasRecovered = persistBeforeSending && !mayHaveLostJournal;
     if (persistBeforeSending) {
       replica.trackDurability();
     }
@@ -108,17 +111,6 @@ public final class Replication implements Observed {
     // In a single-node cluster, all recovered items are stable at once.
     updateStabilityAndClientAcks();
     scheduler.every(Repair.CHECK_INTERVAL, this::onTick);
-  }
-
-  /**
-   * A store may hold an item that another node has given up, because that node has moved to another
-   * durability. Such an item would break stability, so only the item's own node recovers it then.
-   */
-  private boolean mayRecover(Arrival arrival, Cluster cluster) {
-    return config.durability() == Durability.DISK
-        || !items.wantStability()
-        || items.wantCausalOrder()
-        || Incarnations.nodeOf(arrival.log()).equals(cluster.self());
   }
 
   private boolean dropsItems() {
@@ -237,17 +229,29 @@ public final class Replication implements Observed {
   }
 
   /**
+   * Returns whether this node has recovered its state from a journal or a store, and so can serve
+   * clients without a {@linkplain #catchUp catch-up}. An empty journal does not count, because it
+   * may replace a lost journal. An outdated journal counts, because the node cannot recognize it.
+   */
+  public boolean hasRecovered() {
+    return hasRecovered;
+  }
+
+  /**
    * Recovers the items that this node acknowledged to clients before a restart, as far as a
-   * responsive peer holds them. The node asks its peers whatever its durability, because its
-   * journal or store may have lost items. The stage waits for peers only where the {@link
-   * Acknowledge} level makes a write wait for them too.
+   * responsive peer holds them. The returned stage is already complete if the node has persistence,
+   * or if its {@link Acknowledge} level never guaranteed that a peer holds those items.
+   *
+   * <p>A node with persistence asks its peers in the background, in case its journal was lost.
    */
   public CompletionStage<Void> recoverAcknowledgedItems() {
-    return switch (config.acknowledge()) {
-      case RECEIVED, STORED -> NonBlockingFuture.done();
-      case REACHABLE -> repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
-      case REPLICATED, ALL -> repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS_AND_AT_LEAST_ONE);
-    };
+    CompletionStage<Void> fetched =
+        switch (config.acknowledge()) {
+          case RECEIVED, STORED -> NonBlockingFuture.done();
+          case REACHABLE -> repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
+          case REPLICATED, ALL -> repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS_AND_AT_LEAST_ONE);
+        };
+    return persistBeforeSending ? NonBlockingFuture.done() : fetched;
   }
 
   /**

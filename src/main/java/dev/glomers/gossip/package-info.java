@@ -124,10 +124,8 @@
  *
  * <h2>Restarts</h2>
  *
- * <p><b>A node starts in one way, whatever its durability.</b> Any journal or store may be missing,
- * outdated or put back, so a restarted node trusts it only as a cache of items, and learns the rest
- * from its peers. The node begins a new log, and assumes nothing about what its peers hold. The
- * peers forget what its earlier incarnations acknowledged.
+ * <p>A restarted node begins a new log, and assumes nothing about what its peers hold. The peers
+ * forget what its earlier incarnations acknowledged.
  *
  * <p>A batch names the incarnation that it was computed for. A restarted node discards a batch for
  * its previous incarnation, because that batch omits the arrivals which the previous incarnation
@@ -155,14 +153,12 @@
  * <p>An arrival is <i>durable</i> once the node has saved what it needs to recover that arrival. A
  * journal on disk saves all of a node's arrivals. A key-value store saves the items that each node
  * added itself, with their causes if the application asks for them, and a restarted node reads the
- * saved items of all nodes, or only its own if the application tracks stability. A node forwards
- * and acknowledges only durable arrivals, in arrival order. (The exception is a key-value store
- * combined with {@code acknowledge=received}.)
+ * saved items of all nodes. A node forwards and acknowledges only durable arrivals, in arrival
+ * order. (The exception is a key-value store combined with {@code acknowledge=received}.)
  *
  * <p>If its journal or store is intact, a restarted node therefore holds everything that it sent or
- * acknowledged. The node cannot tell whether that is the case, so the engine never relies on it.
- * Convergence needs only that no two incarnations that peers have seen items from share a number. A
- * node that has lost items fetches every item that any peer still holds.
+ * acknowledged. Convergence needs only that no two incarnations that peers have seen items from
+ * share a number. A node that has lost items fetches every item that any peer still holds.
  *
  * <p>A node whose disk or store has accepted nothing for 3 s is <i>stalled</i>, and says so in
  * every message. Its peers suspect it as if it were unreachable, so they choose another hub and

@@ -37,7 +37,7 @@ class CounterTest {
   /** Matches totals in a gossip message: {@code [incarnation, preceding log length, [totals]]}. */
   private static final Pattern TOTAL = Pattern.compile("\\['n\\d\\.\\w+',\\d+,\\[[^]]*]]");
 
-  private final TestScheduler scheduler = TestScheduler.atEpoch();
+  private final TestScheduler scheduler = new TestScheduler();
   private final SequentialKv store = new SequentialKv(new SplittableRandom(1), true);
   private TestNode node = new TestNode(scheduler);
   private Acknowledge acknowledge = Acknowledge.RECEIVED;

@@ -42,13 +42,11 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   }
 
   @Test
-  void nodeWithAJournalAlsoAsksItsPeersForAcknowledgedItems() {
+  void nodeWithAJournalAsksItsPeersForAcknowledgedItemsWithoutWaiting() {
     persistBeforeSending = true;
     Replication node = startNode(Topology.STAR, Acknowledge.REPLICATED);
-    var recovery = node.recoverAcknowledgedItems();
-    assertThat(recovery).isNotDone();
-    deliverSyncReply(node, "n0");
-    assertThat(recovery).isCompleted();
+    assertThat(node.recoverAcknowledgedItems()).isCompleted();
+    assertThat(sent).hasSize(1);
   }
 
   @Test

@@ -90,22 +90,20 @@ import java.util.function.Function;
  *
  * <h2>Crashes</h2>
  *
- * <p>A node starts in the same way whether it keeps its gossip log in memory (part 5c), in lin-kv
- * (part 5b) or on disk, because it cannot tell whether it has recovered everything:
+ * <p>A restarted node must assign only offsets above those that it may have seen:
  *
  * <ul>
- *   <li>A restarted node starts at a ceiling that lin-kv keeps above every offset that any node has
- *       used ({@link OffsetReservation}). The node therefore reuses no offset, not even an offset
- *       that only a client has seen, and needs no peer to accept sends.
- *   <li>An earlier incarnation may have reported committed offsets to a client, so {@code
- *       list_committed_offsets} waits until the node has caught up with its peers. Only if lin-kv
- *       is silent does the node rely on its journal.
+ *   <li>In part 5b, lin-kv holds each entry before any client or peer sees it. A restarted node
+ *       reads the logs of all nodes from there, and so finds every such offset.
+ *   <li>Memory (part 5c) and journals can be lost. A node that relies on them restarts at a ceiling
+ *       that lin-kv keeps above every offset in use ({@link OffsetReservation}). The only node of a
+ *       cluster reserves no offsets, and so reuses those of the entries that it has lost.
  * </ul>
  *
- * <p>The durability and {@link GossipConfig.Acknowledge} decide which acknowledged entries a crash
- * may lose. A journal that is put back could revive such an entry and so break case 4, which is why
- * its node refuses all requests. The only node of a cluster reserves no offsets, and so reuses
- * those of the entries that it has lost.
+ * <p>A node that has {@linkplain Replication#hasRecovered recovered} its state lists its committed
+ * offsets at once. Any other restarted node first catches up with its peers. The durability and
+ * {@link GossipConfig.Acknowledge} decide which acknowledged entries a crash may lose. Case 4
+ * assumes that such an entry stays lost, so a lost journal must not be put back.
  *
  * <h2>Cost</h2>
  *
@@ -183,10 +181,8 @@ public final class Kafka implements Challenge {
     on.request(
         Poll.class,
         request ->
-            started
-                .thenAccept(KafkaReplica::requireRunning)
-                .thenApply(
-                    unused -> new PollOk(logs.poll(request.offsets(), config.maxPollEntries()))));
+            started.thenApply(
+                unused -> new PollOk(logs.poll(request.offsets(), config.maxPollEntries()))));
     on.request(
         CommitOffsets.class,
         request ->
@@ -197,7 +193,7 @@ public final class Kafka implements Challenge {
         ListCommittedOffsets.class,
         request ->
             started
-                .thenCompose(replica -> replica.whenCaughtUp(ErrorCode.TEMPORARILY_UNAVAILABLE))
+                .thenCompose(KafkaReplica::whenCaughtUp)
                 .thenApply(
                     unused -> new ListCommittedOffsetsOk(logs.committedOffsets(request.keys()))));
   }
@@ -208,7 +204,8 @@ public final class Kafka implements Challenge {
     Function<Replication, KafkaReplica> newReplica =
         replication ->
             new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
-    if (cluster.size() == 1) {
+    boolean isInStore = gossip.isDurable() && gossip.durability() != Durability.DISK;
+    if (isInStore || cluster.size() == 1) {
       return gossip.start(cluster, on, newReplica).thenApply(KafkaReplica::beginRecovery);
     }
     offsetBlockWarnings(config, cluster.size()).forEach(ConfigChecks::warn);

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One node's replica of the Kafka-style logs. It hands the appends and commits of this node's
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * commit that has merely arrived from a peer proves nothing about its copies.
  */
 final class KafkaReplica implements Items {
-  /** How long a node that has recovered entries waits for lin-kv before it relies on them. */
-  private static final Duration MAX_WAIT_FOR_LIN_KV = Duration.ofSeconds(3);
-
   private static final Duration BARRIER_RETRY_DELAY = Duration.ofSeconds(1);
 
   private final Replication replication;
@@ -52,8 +48,14 @@ final class KafkaReplica implements Items {
   /** Completes once this node knows every commit that it may have reported before a restart. */
   private final CompletableFuture<Void> caughtUp = new NonBlockingFuture<>();
 
-  /** The reason why the gossip engine has stopped, or null while the engine is running. */
-  private @Nullable String causeOfStop;
+  /** Whether the gossip engine is still passing the recovered items to this replica. */
+  private boolean isReplaying = true;
+
+  /**
+   * Whether this node holds every surviving entry that a poll has returned at any node. Only then
+   * may the node cap a commit whose offset it does not know.
+   */
+  private boolean holdsAllPolledEntries;
 
   private record WaitingCommit(Map<String, Long> offsets, CompletableFuture<Void> visible) {}
 
@@ -70,30 +72,26 @@ final class KafkaReplica implements Items {
     this.logs = logs;
   }
 
-  /**
-   * Catches up with the peers, unless lin-kv says that this is the node's first start. If lin-kv is
-   * silent, the node relies on its journal, so that a journal stays readable without a cluster. At
-   * the level ALL it cannot, because only peers confirm a commit.
-   */
+  /** Begins to fetch whatever this node may have forgotten, once the gossip engine has started. */
   KafkaReplica beginRecovery() {
+    isReplaying = false;
     // A journal can be older than lin-kv's ceiling, which must cover the recovered offsets too.
     reservation.reserve(logs.highestOffset());
-    Scheduler.Timer fallback =
-        logs.highestOffset() >= 0 && acknowledge != Acknowledge.ALL
-            ? scheduler.after(MAX_WAIT_FOR_LIN_KV, () -> caughtUp.complete(null))
-            : () -> {};
-    reservation
-        .whenStarted()
-        .thenRun(
-            () -> {
-              fallback.cancel();
-              if (reservation.floor() > 0) {
-                replication.catchUp().thenRun(this::addBarrier);
-              } else {
-                caughtUp.complete(null);
-              }
-            });
+    if (replication.hasRecovered()) {
+      caughtUp.complete(null);
+    }
+    reservation.whenStarted().thenRun(this::catchUpIfNeeded);
     return this;
+  }
+
+  private void catchUpIfNeeded() {
+    if (!reservation.mayHaveForgottenOffsets()) {
+      holdsAllPolledEntries = true;
+      caughtUp.complete(null);
+      releaseWaitingCommits();
+    } else if (!replication.hasRecovered()) {
+      replication.catchUp().thenRun(this::addBarrier);
+    }
   }
 
   /** Once this empty item meets the level, so does everything that the node has fetched before. */
@@ -105,21 +103,9 @@ final class KafkaReplica implements Items {
     }
   }
 
-  /** Waits for the catch-up, or fails with an error code if the disk is full meanwhile. */
-  CompletionStage<Void> whenCaughtUp(ErrorCode codeOfFullDisk) {
-    requireRunning();
-    return replication.failOnFullDisk(caughtUp, codeOfFullDisk);
-  }
-
-  void requireRunning() {
-    if (causeOfStop != null) {
-      throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, causeOfStop);
-    }
-  }
-
-  @Override
-  public void stopped(String cause) {
-    causeOfStop = cause;
+  /** Waits for the catch-up, or fails if the disk is full meanwhile. */
+  CompletionStage<Void> whenCaughtUp() {
+    return replication.failOnFullDisk(caughtUp, ErrorCode.TEMPORARILY_UNAVAILABLE);
   }
 
   /**
@@ -127,7 +113,6 @@ final class KafkaReplica implements Items {
    * replicated as the configured acknowledgement level requires.
    */
   CompletionStage<Long> append(String key, Json message) {
-    requireRunning();
     long offset = logs.nextOffset(key, reservation.floor());
     if (!reservation.isReserved(offset)) {
       return reservation.reserve(offset).thenCompose(unused -> append(key, message));
@@ -139,19 +124,11 @@ final class KafkaReplica implements Items {
   }
 
   /**
-   * Raises the committed offsets of the given keys. If the client names an entry that this node
-   * holds but has not made visible yet, the commit first waits until that entry is visible.
+   * Raises the committed offsets of the given keys. If the client names an entry that this node has
+   * not made visible yet or may have forgotten, the commit first waits until that entry is visible.
    */
   CompletionStage<Void> commit(Map<String, Long> offsets) {
-    requireRunning();
-    // An entry that is not visible here may have been visible before this node restarted.
-    return logs.isVisibleUpTo(offsets)
-        ? commitVisible(offsets)
-        : whenCaughtUp(ErrorCode.CRASH).thenCompose(unused -> commitOnceVisible(offsets));
-  }
-
-  private CompletionStage<Void> commitOnceVisible(Map<String, Long> offsets) {
-    if (!logs.hasPendingEntryAt(offsets)) {
+    if (canCommit(offsets)) {
       return commitVisible(offsets);
     }
     CompletableFuture<Void> visible = new NonBlockingFuture<>();
@@ -161,10 +138,14 @@ final class KafkaReplica implements Items {
         .thenCompose(unused -> commitVisible(offsets));
   }
 
+  private boolean canCommit(Map<String, Long> offsets) {
+    return holdsAllPolledEntries ? !logs.hasPendingEntryAt(offsets) : logs.isVisibleUpTo(offsets);
+  }
+
   private void releaseWaitingCommits() {
     List<WaitingCommit> ready =
-        waitingCommits.stream().filter(each -> !logs.hasPendingEntryAt(each.offsets())).toList();
-    waitingCommits.removeIf(each -> !logs.hasPendingEntryAt(each.offsets()));
+        waitingCommits.stream().filter(each -> canCommit(each.offsets())).toList();
+    waitingCommits.removeIf(each -> canCommit(each.offsets()));
     ready.forEach(each -> each.visible().complete(null));
   }
 
@@ -215,7 +196,8 @@ final class KafkaReplica implements Items {
     Item item = json.as(Item.class);
     logs.add(incarnation, position, item);
     // At level ALL, a commit takes effect only when it becomes stable: when all nodes hold it.
-    if (item.isCommit() && acknowledge != Acknowledge.ALL) {
+    // A recovered commit may have been stable, and listed, before the crash.
+    if (item.isCommit() && (acknowledge != Acknowledge.ALL || isReplaying)) {
       logs.applyCommit(item);
     }
   }
@@ -229,6 +211,10 @@ final class KafkaReplica implements Items {
   @Override
   public void stable(String incarnation, int length) {
     logs.markStable(incarnation, length);
+    if (incarnation.equals(replication.incarnation())) {
+      // Every peer has confirmed an item of this incarnation, and has sent all that it held then.
+      holdsAllPolledEntries = true;
+    }
     if (!waitingCommits.isEmpty()) {
       // The commits add items, which must wait until the engine has applied its whole batch.
       scheduler.after(Duration.ZERO, this::releaseWaitingCommits);

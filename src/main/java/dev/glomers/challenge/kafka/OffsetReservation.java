@@ -79,9 +79,13 @@ final class OffsetReservation {
   }
 
   /**
-   * Returns the lowest offset that this incarnation may use. It is positive after every restart of
-   * a node that reserves offsets, and is normally 0 otherwise.
+   * Returns whether this node reserves offsets, and lin-kv knows of an earlier start of the node.
    */
+  boolean mayHaveForgottenOffsets() {
+    return floor > 0;
+  }
+
+  /** Returns the lowest offset that this incarnation may use. */
   long floor() {
     return floor;
   }

@@ -8,6 +8,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.runtime.Invariants;
+import dev.glomers.runtime.NonBlockingFuture;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -81,9 +82,9 @@ final class LwwRegisters implements Items {
     this.replication = replication;
   }
 
-  /** Fetches the commits that the peers hold, and completes once the peers have replied. */
+  /** Waits for the commits that the peers hold, unless this node has recovered its own state. */
   CompletionStage<Void> catchUp() {
-    return replication.catchUp();
+    return replication.hasRecovered() ? NonBlockingFuture.done() : replication.catchUp();
   }
 
   /**

@@ -101,14 +101,14 @@ import org.jspecify.annotations.Nullable;
  * a set of commits that one node held at some moment, and a restarted node takes the union of those
  * sets.
  *
- * <p>A node cannot tell whether it has recovered everything. Its new incarnation has a new name, so
- * it repeats no timestamp. Whatever its durability, the node delays transactions until it has
- * caught up with its peers, but no longer than {@link TxnConfig#catchUpTimeout}, because total
- * availability demands a reply even in a partition. A crash loses the commits that had reached no
- * other node, and ends the session guarantees of the node's clients. A reply that waits for no
- * other node cannot promise more. With a stronger {@code glomers.gossip.acknowledge}, a reply waits
- * until the transaction's own commit, and the earlier local commits that it may have read, are
- * stored or replicated.
+ * <p>A node that persists nothing, or has lost its journal, restarts empty. Its new incarnation has
+ * a new name, so it repeats no timestamp. The node delays transactions until it has caught up with
+ * its peers, but no longer than {@link TxnConfig#catchUpTimeout}, because total availability
+ * demands a reply even in a partition. A crash loses the commits that had reached no other node,
+ * and ends the session guarantees of the node's clients. A reply that waits for no other node
+ * cannot promise more. With a stronger {@code glomers.gossip.acknowledge}, a reply waits until the
+ * transaction's own commit, and the earlier local commits that it may have read, are stored or
+ * replicated.
  *
  * <h2>Cost</h2>
  *
@@ -158,8 +158,9 @@ public final class Txn implements Challenge, Inspectable {
   }
 
   /**
-   * Completes once a node that has just started may serve transactions. The node first catches up
-   * with its peers, so that its Lamport clock passes the commits that it may have forgotten.
+   * Completes once a node that has just started may serve transactions. A node that has not
+   * recovered its state first catches up with its peers, so that its Lamport clock passes the
+   * commits that it may have forgotten.
    */
   private CompletionStage<LwwRegisters> recover(LwwRegisters started) {
     registers = started;

@@ -36,11 +36,7 @@ public final class Incarnations {
 
   /** Derives an incarnation number from the wall clock, for a node whose state may be lost. */
   public static long numberFromClock(Instant now, RandomGenerator random) {
-    return lowestNumberAt(now) + random.nextInt(RANDOM_RANGE);
-  }
-
-  public static long lowestNumberAt(Instant now) {
-    return now.toEpochMilli() * RANDOM_RANGE;
+    return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
   }
 
   /**

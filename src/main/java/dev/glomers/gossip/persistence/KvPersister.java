@@ -3,7 +3,6 @@ package dev.glomers.gossip.persistence;
 import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
-import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.gossip.persistence.Persister.Recovery;
@@ -101,14 +100,12 @@ public final class KvPersister {
 
   /**
    * Claims an incarnation number and, if this node has run before, reads the items of all nodes.
-   * The number comes from the wall clock too, because an empty store does not prove a first start.
    */
   public CompletionStage<Recovery> recover() {
     // Try to create the first chunk, so that a node's first start needs only one round trip. If the
     // chunk exists already, treat this start as a restart.
-    long first = Incarnations.lowestNumberAt(scheduler.wallClock());
-    return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(first, List.of(), false))
-        .thenRun(() -> incarnationNumber = first)
+    return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(0, List.of(), false))
+        .thenRun(() -> incarnationNumber = 0)
         .exceptionallyCompose(failure -> recoverAfterRestart())
         .thenApply(unused -> new Recovery(incarnationNumber, recovered, Writer::new));
   }
@@ -134,8 +131,7 @@ public final class KvPersister {
                 lastChunkIndex++;
                 return claimLastChunk();
               }
-              incarnationNumber =
-                  Math.max(chunk.life() + 1, Incarnations.lowestNumberAt(scheduler.wallClock()));
+              incarnationNumber = chunk.life() + 1;
               inheritedItems = chunk.log();
               return kv.casOrCreate(lastChunkKey(), value.orElse(Json.NULL), claimedChunk())
                   .thenRun(() -> recovered.addAll(inheritedItems));

@@ -28,7 +28,7 @@ public final class Outbox {
   private final SchedulingConfig config;
   private final Replica replica;
   private final Membership membership;
-  private final StallDetector stall;
+  private final WriteStallDetector stall;
 
   /** The time by which new arrivals should be sent, or null if no arrivals are waiting. */
   private @Nullable Duration batchDeadline;
@@ -47,7 +47,7 @@ public final class Outbox {
       SchedulingConfig config,
       Replica replica,
       Membership membership,
-      StallDetector stall) {
+      WriteStallDetector stall) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;

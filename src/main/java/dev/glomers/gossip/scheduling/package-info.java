@@ -8,8 +8,8 @@
  *       mesh node, the hub of a star, and a leaf.
  *   <li>{@link dev.glomers.gossip.scheduling.Membership} lists the peers and chooses the role.
  *   <li>{@link dev.glomers.gossip.scheduling.Repair} handles lost messages and silent peers.
- *   <li>{@link dev.glomers.gossip.scheduling.StallDetector} notices when this node's own disk or
- *       store is stuck.
+ *   <li>{@link dev.glomers.gossip.scheduling.WriteStallDetector} notices when this node's own disk
+ *       or store is stuck.
  * </ul>
  *
  * <p>A point in time is a {@link java.time.Duration} since the start of the node.

@@ -20,10 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests Kafka nodes that keep their logs in journals on disk, across restarts and while the disk is
@@ -62,9 +61,13 @@ class KafkaOnDiskTest {
   }
 
   private TestNode startNode(String nodeIds) {
+    return startNode(nodeIds, "received");
+  }
+
+  private TestNode startNode(String nodeIds, String acknowledge) {
     TestNode node = new TestNode(scheduler);
     node.host(
-        KafkaCluster.nodeFactory(Map.of("durability", "disk"), Map.of())
+        KafkaCluster.nodeFactory(Map.of("durability", "disk", "acknowledge", acknowledge), Map.of())
             .apply(new Collaborators(node.bus(), scheduler, () -> disk)));
     node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':[" + nodeIds + "]");
     scheduler.advance(Duration.ZERO);
@@ -243,54 +246,30 @@ class KafkaOnDiskTest {
     cluster.node(1).start();
   }
 
-  @Test
-  void onlyTheNodeWhoseJournalIsPutBackRefuses() {
-    TestCluster<Kafka> cluster = startCluster("stored");
-    cluster.cut(0, 1);
-    settle(cluster, 1, "{'type':'send','key':'k','msg':'given up'}");
-    List<Json> saved = List.copyOf(records);
-    restartWith(cluster, List.of());
-    cluster.heal();
-    settle(cluster, 1, "{'type':'send','key':'k','msg':'visible'}");
-
-    restartWith(cluster, saved);
-    cluster.run(KafkaCluster.SETTLE_TIME);
-    cluster.node(0).restart();
-
-    String poll = "{'type':'poll','offsets':{'k':0}}";
-    assertThat(settle(cluster, 0, poll).isOk()).isTrue();
-    assertThat(settle(cluster, 1, poll).isOk()).isFalse();
-    assertThat(cluster.logged()).singleElement().asString().contains("without its journal");
-  }
-
-  @Test
-  void nodeRefusesIfItsJournalReturnsWithAnEntryThatItsPeerHasLost() {
-    TestCluster<Kafka> cluster = startCluster("stored");
-    List<Json> ofPeer = List.of(Json.ofTrustedText("[\"n0.1\",0,[[\"k\",0,7]]]"));
-    List<Json> saved = Stream.concat(records.stream(), ofPeer.stream()).toList();
-    restartWith(cluster, List.of());
-    settle(cluster, 1, "{'type':'send','key':'k','msg':'visible'}");
-
-    restartWith(cluster, saved);
-    cluster.run(KafkaCluster.SETTLE_TIME);
-
-    assertThat(settle(cluster, 1, "{'type':'poll','offsets':{'k':0}}").isOk()).isFalse();
-  }
-
   @ParameterizedTest
-  @CsvSource({"all, false", "stored, true"})
-  void restartedNodeListsNoCommitBelowOneThatItHasListed(String level, boolean isOutdated) {
-    TestCluster<Kafka> cluster = startCluster(level);
-    settle(cluster, 1, "{'type':'send','key':'k','msg':7}");
-    List<Json> outdated = List.copyOf(records);
-    settle(cluster, 1, "{'type':'commit_offsets','offsets':{'k':1}}");
-    cluster.cut(0, 1);
-    restartWith(cluster, isOutdated ? outdated : List.copyOf(records));
+  @ValueSource(strings = {"stored", "all"})
+  void journalListsItsCommitsWithoutAPeerEvenIfTheStoreIsNew(String level) {
+    TestCluster<Kafka> firstRun = startCluster(level);
+    settle(firstRun, 1, "{'type':'send','key':'k','msg':7}");
+    settle(firstRun, 1, "{'type':'commit_offsets','offsets':{'k':1}}");
 
-    TestReply listed = cluster.request(1, "{'type':'list_committed_offsets','keys':['k']}");
-    cluster.run(Duration.ofMillis(100));
-    cluster.heal();
-    cluster.run(KafkaCluster.SETTLE_TIME);
+    TestNode alone = startNode("'n0','n1'", level);
+    alone.receive("lin-kv", "'type':'cas_ok','in_reply_to':1");
+
+    assertThat(request(alone, "'type':'list_committed_offsets','keys':['k']"))
+        .singleElement()
+        .asString()
+        .contains("{'k':1}");
+  }
+
+  @Test
+  void nodeWithoutItsJournalListsItsCommitsOnlyAfterCatchingUp() {
+    TestCluster<Kafka> cluster = startCluster("stored");
+    settle(cluster, 1, "{'type':'send','key':'k','msg':7}");
+    settle(cluster, 1, "{'type':'commit_offsets','offsets':{'k':1}}");
+    restartWith(cluster, List.of());
+
+    TestReply listed = settle(cluster, 1, "{'type':'list_committed_offsets','keys':['k']}");
 
     assertThat(KafkaCluster.offsetsIn(listed)).containsEntry("k", 1L);
   }

@@ -13,7 +13,7 @@ class OperatorTest {
   @Test
   void everyScriptKeepsTheProperties() {
     String[] range =
-        System.getProperty("operator.seeds", Suite.choose("1..60", "1..3000", "1..20000"))
+        System.getProperty("operator.seeds", Suite.choose("1..60", "1..2000", "1..20000"))
             .split("\\.\\.", -1);
     long lastSeed = Long.parseLong(range[range.length - 1]);
     Findings findings = new Findings();

@@ -12,6 +12,7 @@ import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.runtime.TestInvariants;
 import dev.glomers.simulation.ForgetfulDisks;
 import dev.glomers.simulation.TestReply;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,6 +206,18 @@ class TxnReplicationTest {
     cluster.run(CONVERGENCE_TIME);
 
     assertThat(read(cluster, 0, 1)).isEqualTo("99");
+  }
+
+  @Test
+  void nodeWithAnIntactJournalDoesNotWaitForItsPeers() {
+    TxnCluster cluster = awaitStartup(new TxnCluster(2, new ForgetfulDisks(1)));
+    cluster.submit(1, "[['w',1,7]]");
+    cluster.run(CONVERGENCE_TIME);
+    cluster.node(0).kill();
+    cluster.node(1).restart();
+    cluster.run(Duration.ofMillis(100));
+
+    assertThat(read(cluster, 1, 1)).isEqualTo("7");
   }
 
   @Test

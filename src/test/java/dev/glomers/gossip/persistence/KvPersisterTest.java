@@ -13,7 +13,6 @@ import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class KvPersisterTest {
   private static final Duration WRITE_DELAY = Duration.ofMillis(5);
 
-  private final TestScheduler scheduler = TestScheduler.atEpoch();
+  private final TestScheduler scheduler = new TestScheduler();
   private final TestNode node = new TestNode(scheduler).start((cluster, on) -> {});
   private CompletableFuture<Persister.Recovery> recovery = new CompletableFuture<>();
   private final KvPersister store =
@@ -242,15 +241,6 @@ class KvPersisterTest {
                 chunk(0, "['n1.0',0,[1,2,3]]", false)));
     replyCasOk();
     assertThat(replica.durableCount()).isEqualTo(3);
-  }
-
-  @Test
-  void emptyStoreDoesNotRepeatTheNumberOfAnEarlierStart() {
-    scheduler.setWallClock(Instant.ofEpochMilli(1));
-    startRecovery();
-    replyCasOk();
-
-    assertRecoveredAs(1024);
   }
 
   @Test

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * accepted nothing for a while. Such a node can neither forward nor acknowledge new arrivals, so
  * its messages ask its peers to suspect it. The next completed write ends the stall.
  */
-public final class StallDetector {
+public final class WriteStallDetector {
   /** A write that takes longer than this, after any deliberate delay, counts as stuck. */
   private static final Duration MAX_WRITE_TIME = Duration.ofSeconds(3);
 
@@ -24,7 +24,7 @@ public final class StallDetector {
   /** Since when arrivals have waited at that count, or null if none waited at the last check. */
   private @Nullable Duration waitingSince;
 
-  public StallDetector(Replica replica, Duration writeDelay) {
+  public WriteStallDetector(Replica replica, Duration writeDelay) {
     this.replica = replica;
     maxWait = writeDelay.plus(MAX_WRITE_TIME);
   }
