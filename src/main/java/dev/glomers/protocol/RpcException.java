@@ -43,6 +43,15 @@ public final class RpcException extends RuntimeException {
         : new RpcException(ErrorCode.CRASH.code(), String.valueOf(cause), cause);
   }
 
+  /**
+   * Returns an exception with the same code for a failure that is a bug unless the program catches
+   * it. If a handler fails with that exception, the node logs it and replies with {@link
+   * ErrorCode#CRASH}.
+   */
+  public RpcException asBug(String text) {
+    return new RpcException(code, text, new IllegalStateException(text, this));
+  }
+
   /** Returns the number that appears in the {@code code} field of an error message. */
   public int code() {
     return code;

@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  *       exception's code.
  *   <li>If the handler or its stage fails with any other exception, the error is {@link
  *       ErrorCode#CRASH}.
+ *   <li>If the stage fails because {@link KvClient} cannot convert a stored value, the error is
+ *       {@link ErrorCode#CRASH} too, although the exception has another code.
  *   <li>If the body cannot be converted to the record, the error is {@link
  *       ErrorCode#MALFORMED_REQUEST}, and the handler is not called.
  *   <li>If the body's type has no handler, the error is {@link ErrorCode#NOT_SUPPORTED}.

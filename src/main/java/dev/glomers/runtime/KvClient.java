@@ -36,8 +36,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An operation fails with an {@link RpcException} that carries the store's error code, or {@link
  * ErrorCode#TIMEOUT} if no reply arrives in time. An operation that timed out may still take
- * effect. A stored value that does not fit the requested type is a bug of the node and not of its
- * client, so it causes {@link ErrorCode#CRASH}.
+ * effect. A stored value that does not fit the requested type causes {@link
+ * ErrorCode#MALFORMED_REQUEST}.
+ *
+ * <p>The node's client is not to blame for such a value, and its request may have taken effect. If
+ * the handler does not catch that failure, the client therefore receives {@link ErrorCode#CRASH}.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/services.md">Maelstrom's
  *     services</a>
@@ -159,14 +162,9 @@ public final class KvClient {
     try {
       return convert.apply(stored);
     } catch (RpcException unfit) {
-      String text =
-          "the value of key "
-              + Json.of(key)
-              + " in "
-              + service
-              + " does not fit the requested type";
-      // A node logs an error that has a cause.
-      throw RpcException.from(new IllegalStateException(text + ": " + unfit.getMessage(), unfit));
+      throw unfit.asBug(
+          "the value of key %s in %s does not fit the requested type: %s"
+              .formatted(Json.of(key), service, unfit.getMessage()));
     }
   }
 

@@ -304,7 +304,8 @@ public final class Node {
       SwallowedErrors.report(fatal);
       return;
     }
-    sendReply(request, new ErrorBody(error.code(), text), error);
+    int code = bug == null ? error.code() : ErrorCode.CRASH.code();
+    sendReply(request, new ErrorBody(code, text), error);
     if (bug != null) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
       String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLine();

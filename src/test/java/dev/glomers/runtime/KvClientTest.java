@@ -103,16 +103,31 @@ class KvClientTest {
   void readFailsIfTheValueHasTheWrongType() {
     CompletionStage<Optional<Long>> read = kv.read("k", Long.class);
     reply("'type':'read_ok','value':'text'");
-    assertThat(outcome(read)).isEqualTo("error 13");
+    assertThat(outcome(read)).isEqualTo("error 12");
     assertThat(read.handle((value, failure) -> RpcException.from(failure).getMessage()))
         .isCompletedWithValueMatching(text -> text.contains("key \"k\" in lin-kv does not fit"));
   }
 
   @Test
-  void updateDoesNotBlameTheClientForAStoredValueOfTheWrongType() {
+  void updateFailsIfTheValueHasTheWrongType() {
     CompletionStage<Long> update = kv.update("k", Long.class, value -> 1L);
     reply("'type':'read_ok','value':'text'");
-    assertThat(outcome(update)).isEqualTo("error 13");
+    assertThat(outcome(update)).isEqualTo("error 12");
+  }
+
+  record Locate() {}
+
+  @Test
+  void clientIsNotBlamedForAStoredValueOfTheWrongType() {
+    CompletionStage<Point> read = kv.read("k", Point.class).thenApply(Optional::orElseThrow);
+    TestNode server =
+        new TestNode(scheduler).start((cluster, on) -> on.request(Locate.class, locate -> read));
+    server.receive("c1", "'type':'locate','msg_id':1");
+
+    reply("'type':'read_ok','value':'text'");
+
+    assertThat(server.drainSent()).singleElement().asString().contains("'code':13");
+    assertThat(server.drainLog()).singleElement().asString().contains("in lin-kv does not fit");
   }
 
   @Test
