@@ -32,6 +32,7 @@ import java.util.Set;
  *       with half of a surrogate pair. Neither binding accepts a fraction for an integer.
  *   <li>The mapper refuses JSON that is nested about 1,000 levels deep or more.
  *   <li>Only the mapper applies a {@code @JsonValue} method to the whole body of a message.
+ *   <li>Only the fast binding writes a collection or map that is its own {@code @JsonValue}.
  * </ul>
  */
 public final class BindingChoice {

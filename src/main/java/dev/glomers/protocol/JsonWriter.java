@@ -34,26 +34,52 @@ public final class JsonWriter extends JsonBuffer {
       string(string);
     } else if (value == null || value instanceof Boolean || value instanceof BigInteger) {
       raw(String.valueOf(value).getBytes(UTF_8));
-    } else if (value instanceof Record || hasOwnJsonForm(value.getClass())) {
-      writeCustomType(value);
     } else if (value instanceof Optional<?> optional) {
       value(optional.orElse(null));
-    } else if (value instanceof Collection<?> elements) {
-      writeArray(StableOrder.of(elements));
     } else if (value instanceof int[] numbers) {
       writeArray(Arrays.stream(numbers).boxed().toList());
-    } else if (value instanceof Map<?, ?> map) {
-      writeObject(StableOrder.of(map));
-    } else {
+    } else if (value instanceof Record || !isContainer(value)) {
       writeCustomType(value);
+    } else if (hasOwnJsonForm(value.getClass())) {
+      writeCustomContainer(value);
+    } else {
+      writePlainContainer(value);
     }
     return this;
+  }
+
+  private static boolean isContainer(Object value) {
+    return value instanceof Collection || value instanceof Map;
   }
 
   /** Returns whether annotations decide how a class is written, even if it is a collection. */
   private static boolean hasOwnJsonForm(Class<?> type) {
     return !type.getName().startsWith("java.")
         && (Reflection.jsonValueMethod(type).isPresent() || BindingChoice.mapperTakesOver(type));
+  }
+
+  /**
+   * A container's {@code @JsonValue} method may return {@code this}, or a copy of the same class.
+   * Applying the method to that result again, as the mapper does, would never end.
+   */
+  private void writeCustomContainer(Object container) {
+    Optional<Method> method = Reflection.ownOrInheritedJsonValueMethod(container.getClass());
+    if (method.isPresent()) {
+      Object result = Reflection.callGetter(method.get(), container);
+      if (isContainer(result) && method.get().getDeclaringClass().isInstance(result)) {
+        writePlainContainer(result);
+        return;
+      }
+    }
+    writeCustomType(container);
+  }
+
+  private void writePlainContainer(Object container) {
+    if (container instanceof Collection<?> elements) {
+      writeArray(StableOrder.of(elements));
+    } else {
+      writeObject(StableOrder.of((Map<?, ?>) container));
+    }
   }
 
   private void writeArray(Collection<?> elements) {

@@ -33,6 +33,13 @@ final class Reflection {
     return JSON_VALUE_METHODS.get(type);
   }
 
+  /** Like {@link #jsonValueMethod}, but also searches the superclasses. */
+  static Optional<Method> ownOrInheritedJsonValueMethod(Class<?> type) {
+    return type.getName().startsWith("java.")
+        ? Optional.empty()
+        : jsonValueMethod(type).or(() -> ownOrInheritedJsonValueMethod(type.getSuperclass()));
+  }
+
   /** Returns the factory method that creates an instance of a class from a JSON value. */
   static Optional<Method> jsonCreatorMethod(Class<?> type) {
     return findAnnotatedMethod(type, JsonCreator.class);

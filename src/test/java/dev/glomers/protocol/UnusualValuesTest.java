@@ -110,6 +110,46 @@ class UnusualValuesTest {
     assertThat(Json.of(new NamedMap("empty"))).hasToString("\"empty\"");
   }
 
+  static class Tags extends ArrayList<String> {
+    private static final long serialVersionUID = 1L;
+
+    @JsonValue
+    List<String> elements() {
+      return this;
+    }
+  }
+
+  /** Inherits its annotation, so the mapper would take over. */
+  static class InheritedTags extends Tags {
+    private static final long serialVersionUID = 1L;
+  }
+
+  static class Counts extends HashMap<String, Integer> {
+    private static final long serialVersionUID = 1L;
+
+    @JsonValue
+    Counts copy() {
+      Counts copy = new Counts();
+      copy.putAll(this);
+      return copy;
+    }
+  }
+
+  @Test
+  void listThatIsItsOwnJsonValueIsWrittenAsAList() {
+    for (Tags tags : List.of(new Tags(), new InheritedTags())) {
+      tags.add("a");
+      assertThat(Json.of(tags)).hasToString("[\"a\"]");
+    }
+  }
+
+  @Test
+  void mapWhoseJsonValueIsACopyIsWrittenAsAMap() {
+    Counts counts = new Counts();
+    counts.put("a", 1);
+    assertThat(Json.of(counts)).hasToString("{\"a\":1}");
+  }
+
   @Test
   void bracketsInStringsDoNotCountTowardTheDepthOfAPayload() {
     Json text = Json.of("\"" + "[".repeat(30_000));
