@@ -22,17 +22,40 @@ class NodeDirectoriesTest {
   }
 
   @Test
-  void exportedDataDirectoryGetsANewSubdirectoryAndKeepsItsFiles(@TempDir Path exported)
-      throws IOException {
+  void exportedDataDirectoryKeepsTheFilesOfEachRun(@TempDir Path directory) throws IOException {
+    Path exported = directory.resolve("data");
+
+    runNodeThatWritesAJournal(NodeDirectories.SHARED, exported.toString());
+    runNodeThatWritesAJournal(NodeDirectories.SHARED, exported.toString());
+
+    assertThat(exported.resolve("run-1/n0.journal")).exists();
+    assertThat(exported.resolve("run-2/n0.journal")).exists();
+  }
+
+  @Test
+  void filesAreDeletedIfNoDataDirectoryIsExported() throws IOException {
+    assertThat(runNodeThatWritesAJournal(NodeDirectories.SHARED, "")).doesNotExist();
+  }
+
+  @Test
+  void privateClusterLeavesTheExportedDirectoryAsItWas(@TempDir Path exported) throws IOException {
     Path usersFile = Files.createFile(exported.resolve("n0.journal"));
-    node.environment().put("GLOMERS_DATA_DIR", exported.toString());
 
-    try (CleanupScope scope = CleanupScope.open()) {
-      NodeDirectories.SHARED.applyTo(node, scope);
-      Path ofRun = Path.of(node.environment().getOrDefault("GLOMERS_DATA_DIR", ""));
-      assertThat(ofRun).hasParent(exported).isEmptyDirectory();
-    }
+    Path ofRun = runNodeThatWritesAJournal(NodeDirectories.PRIVATE, exported.toString());
 
+    assertThat(ofRun).hasParentRaw(exported);
     assertThat(exported.toFile().listFiles()).containsExactly(usersFile.toFile());
+  }
+
+  /** Returns the data directory that the node got. */
+  private Path runNodeThatWritesAJournal(NodeDirectories directories, String exported)
+      throws IOException {
+    node.environment().put("GLOMERS_DATA_DIR", exported);
+    try (CleanupScope scope = CleanupScope.open()) {
+      directories.applyTo(node, scope);
+      Path ofRun = Path.of(node.environment().getOrDefault("GLOMERS_DATA_DIR", ""));
+      Files.createFile(ofRun.resolve("n0.journal"));
+      return ofRun;
+    }
   }
 }

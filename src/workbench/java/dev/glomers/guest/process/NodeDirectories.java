@@ -2,17 +2,21 @@ package dev.glomers.guest.process;
 
 import dev.glomers.support.cleanup.CleanupScope;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Says where the nodes of one cluster keep their files. */
 public enum NodeDirectories {
-  /** The nodes start in the system's temporary directory, as they do under Maelstrom. */
+  /**
+   * The nodes start in the system's temporary directory, as they do under Maelstrom. If the user
+   * has exported a data directory, the nodes' files stay there after the run.
+   */
   SHARED,
 
   /**
    * The nodes start in a new directory, which is also their {@code TMPDIR}. They meet no file of an
-   * earlier cluster, or of a cluster that runs at the same time.
+   * earlier cluster, or of a cluster that runs at the same time, and they leave no file behind.
    */
   PRIVATE;
 
@@ -32,6 +36,19 @@ public enum NodeDirectories {
     if (!Files.isDirectory(parent)) {
       Files.createDirectories(parent);
     }
-    node.environment().put(DATA_VARIABLE, scope.newDirectoryIn(parent).toString());
+    boolean keepsFiles = this == SHARED && !chosen.isEmpty();
+    Path data = keepsFiles ? createNumberedDirectory(parent) : scope.newDirectoryIn(parent);
+    node.environment().put(DATA_VARIABLE, data.toString());
+  }
+
+  private static Path createNumberedDirectory(Path parent) throws IOException {
+    int number = 1;
+    while (true) {
+      try {
+        return Files.createDirectory(parent.resolve("run-" + number));
+      } catch (FileAlreadyExistsException taken) {
+        number++;
+      }
+    }
   }
 }

@@ -101,7 +101,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
     return Fault.idsFor(NodeKind.PROCESS);
   }
 
-  /** Kills the processes that the nodes have left behind, and deletes the run's directories. */
+  /** Kills the processes that the nodes have left behind, and deletes the temporary files. */
   @Override
   public void close() {
     scope.close();
