@@ -207,7 +207,8 @@ final class Leader {
       }
     } else if (reply.requestSentAtNanos() >= follower.lastRepairAt.toNanos()) {
       // Instead of decrementing nextIndex step by step (§5.3), go straight back to the follower's
-      // commit index, where the two logs are certain to match.
+      // commit index. The logs match there unless the cluster has lost committed entries. In that
+      // case, the follower rolls back and reports a lower commit index.
       follower.nextIndex = Math.min(reply.matchIndex(), state.lastLogIndex()) + 1;
       follower.matchIndex = Math.min(follower.matchIndex, reply.matchIndex());
       follower.lastRepairAt = now;

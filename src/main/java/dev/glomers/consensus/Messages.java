@@ -83,7 +83,8 @@ final class Messages {
    * @param success whether the follower's log matched the message's {@code prevLogIndex} and {@code
    *     prevLogTerm}
    * @param matchIndex on success, the index up to which the follower's log matches the leader's and
-   *     is durable. On failure, the follower's commit index, up to which the logs always match
+   *     is durable. On failure, the follower's commit index, up to which the logs match unless the
+   *     cluster has lost committed entries. A follower that notices such a loss rolls back
    * @param proposal the commands that the follower wants the leader to append
    * @param allClientsWaiting whether all of the follower's clients are waiting for replies, so that
    *     delaying the next batch would gain nothing
