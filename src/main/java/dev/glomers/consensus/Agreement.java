@@ -106,8 +106,9 @@ public final class Agreement<R> {
    * @return a stage that completes with the command's result, and stays incomplete while no
    *     majority is reachable. It fails with the exception that the state machine threw, with
    *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, with {@link
-   *     ErrorCode#CRASH} if this node cannot tell whether it will be applied, or with {@link
-   *     ErrorCode#TIMEOUT} if the command was applied but its result is unknown
+   *     ErrorCode#CRASH} if the command may still be applied but this node cannot write its journal
+   *     or has rolled back its earlier commands, or with {@link ErrorCode#TIMEOUT} if the command
+   *     was applied but its result is unknown
    */
   public CompletionStage<R> submit(Object command) {
     Submission<R> submission = new Submission<>(Json.ofPayload(command), new NonBlockingFuture<>());

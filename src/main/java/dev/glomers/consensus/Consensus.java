@@ -88,6 +88,12 @@ import java.util.function.BiFunction;
  * proposed a command applies the command itself, and is the only node that knows the client. If
  * that node receives a snapshot instead of the entry, it reports that the result is unknown.
  *
+ * <p>A node rejects a command with a definite error only if it has never sent the command to
+ * another node or put it in its log. It does so while its disk is full, and within one heartbeat
+ * interval once it has started two elections without finding a leader. Any other command gets its
+ * reply once it has been applied, or an indefinite error once the node's disk has refused a write
+ * and its retry. The commands of an abandoned session get an indefinite error too.
+ *
  * <h2>Persistence</h2>
  *
  * <p>A node sends a vote or an acknowledgement only after persisting the state that the message

@@ -150,6 +150,11 @@ final class PersistentState {
     return journal.writeFailure().orElseThrow();
   }
 
+  /** Sets the listener that runs whenever the retry of a write fails too. */
+  void onRetryFailure(Runnable listener) {
+    journal.onRetryFailure(listener);
+  }
+
   /** Returns the journal's next write, and from then on regards all current changes as written. */
   private GroupCommit.Changes takeUnwrittenChanges() {
     // After a failed write, writing the whole state also restores the changes of that write.
@@ -242,7 +247,7 @@ final class PersistentState {
 
   /**
    * Returns whether this log contains the leader's entry with the given index and term (§5.3).
-   * Entries inside the snapshot always match, because they are committed.
+   * Entries inside the snapshot are assumed to match, because they are committed.
    */
   boolean containsEntry(long index, long term) {
     return index < snapshot.lastIncludedIndex()

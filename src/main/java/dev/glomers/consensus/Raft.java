@@ -104,6 +104,7 @@ final class Raft {
     agreement.restoreFromSnapshot();
     resetElectionTimer();
     scheduler.every(timing.maxHeartbeatInterval(), this::tick);
+    state.onRetryFailure(() -> agreement.failPendingCommands(state.writeFailure()));
     if (cluster.index() == 0) {
       startPreVote();
     }
@@ -121,13 +122,13 @@ final class Raft {
   }
 
   /**
-   * Periodically fails the commands that cannot succeed, or resends a RequestVote that may have
+   * Periodically rejects the commands that cannot succeed, or resends a RequestVote that may have
    * been lost (§5.1). The delay until a rejection is backpressure: without it, the clients of an
    * isolated server would use up the test's request rate, and little load would reach the majority.
    */
   private void tick() {
     if (state.isDiskFull()) {
-      agreement.failPendingCommands(state.writeFailure());
+      agreement.rejectQueuedCommands(state.writeFailure());
     } else if (electionsWithoutLeader >= ELECTIONS_UNTIL_ISOLATED) {
       agreement.rejectQueuedCommands("this node cannot reach a leader");
     } else if (voteRequest != null) {

@@ -54,8 +54,8 @@ public final class GroupCommit {
    *
    * @param replace true if the records replace the whole journal, as a snapshot does; false if they
    *     are appended
-   * @param records the records to write; see {@link Storage#append}. An empty list means that
-   *     nothing has changed, so the snapshot of an empty state needs a record too.
+   * @param records the records to write; see {@link Storage#append}. An empty list leaves the
+   *     journal unchanged, so the snapshot of an empty state needs a record too.
    * @param durable a callback that runs once the records are durable, or immediately if there are
    *     no records. It does not run if the write fails.
    */

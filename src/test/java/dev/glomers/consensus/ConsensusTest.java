@@ -384,6 +384,27 @@ class ConsensusTest {
     assertThat(cluster.sent().size()).isLessThan(50);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void commandSucceedsIfTheDiskAcceptsTheRetryOfItsWrite(int nodes) {
+    TestCluster<RaftCounter> cluster = startCluster(nodes, 1);
+    disks.fill("n0");
+    TestReply reply = add(cluster, 0, 1);
+    cluster.run(Duration.ofMillis(900));
+    disks.free("n0");
+    cluster.run(RECOVERY_TIME);
+    assertThat(reply.isOk()).isTrue();
+  }
+
+  @Test
+  void commandGetsAnIndefiniteErrorIfTheDiskRefusesTheRetryToo() {
+    TestCluster<RaftCounter> cluster = startCluster(1, 1);
+    disks.fill("n0");
+    TestReply reply = add(cluster, 0, 1);
+    cluster.run(Duration.ofMillis(1500));
+    assertThat(reply.error()).isEqualTo(ErrorCode.CRASH.code());
+  }
+
   @Test
   void nodeThatCannotRecoverRejectsLaterCommandsToo() {
     TestCluster<RaftCounter> cluster = startCluster(3, 1);
