@@ -20,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -189,6 +190,7 @@ class ReleasedFilesTest extends WatchServerFixture {
     List<JsonNode> failed =
         parse(Files.readAllLines(sweep)).stream()
             .filter(run -> !run.path("anomalies").isEmpty())
+            .sorted(Comparator.comparingLong(run -> run.path("seed").asLong()))
             .toList();
     assertThat(output).contains(failed.get(0).path("replay").asText());
     for (JsonNode run : failed) {

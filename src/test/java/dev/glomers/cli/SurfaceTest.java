@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,14 +31,18 @@ import org.junit.jupiter.params.provider.MethodSource;
  * prints these sections.
  */
 class SurfaceTest {
+  /** Returns the sections of all releases. A section that several releases share counts once. */
   static List<Arguments> sections() throws IOException {
     List<Arguments> sections = new ArrayList<>();
+    Set<List<String>> seen = new HashSet<>();
     for (Path surface : Released.samples("*/surface.txt")) {
       String release = surface.getParent().getFileName().toString();
       String text = Files.readString(surface);
       for (String section : text.split("\n\n", -1)) {
         List<String> lines = section.lines().map(String::strip).toList();
-        sections.add(arguments(release, lines.get(0), lines.subList(1, lines.size())));
+        if (seen.add(lines)) {
+          sections.add(arguments(release, lines.get(0), lines.subList(1, lines.size())));
+        }
       }
     }
     return sections;

@@ -3,6 +3,7 @@ package dev.glomers.config.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.Released;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -13,9 +14,10 @@ import io.smallrye.config.EnvConfigSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +28,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LegacyPropertiesTest {
   @TempDir Path directory;
 
-  /** Returns the configuration file of every part of every earlier release. */
-  static List<Path> releasedPartFiles() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
-      return files
-          .filter(file -> file.getFileName().toString().matches("application-.*\\.properties"))
-          .sorted()
-          .toList();
+  /** Returns the parts' files of all releases. Files with equal names and settings count once. */
+  static Collection<Path> releasedPartFiles() {
+    Map<List<?>, Path> distinctFiles = new LinkedHashMap<>();
+    for (Path file : Released.samples("**/application-*.properties")) {
+      Map<String, String> settings = ConfigFile.read(file).toSource(0).getProperties();
+      distinctFiles.putIfAbsent(List.of(file.getFileName(), Map.copyOf(settings)), file);
     }
+    return distinctFiles.values();
   }
 
   @ParameterizedTest
