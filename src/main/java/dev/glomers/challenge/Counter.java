@@ -61,8 +61,8 @@ import org.jspecify.annotations.Nullable;
  * lost. A running node updates its cache only by gossip, so its reads lack the latest adds of an
  * unreachable node.
  *
- * <p>With {@code glomers.gossip.acknowledge=received}, a crash may lose an acknowledged add.
- * Without a store, a restarted node first fetches the totals from its peers, if its
+ * <p>With {@code glomers.gossip.acknowledge=received}, a crash may lose an acknowledged add. With
+ * the durability {@code memory}, a restarted node first fetches the totals from its peers, if its
  * acknowledgements promise that a peer holds each add.
  *
  * <h2>Cost</h2>

@@ -86,11 +86,21 @@ final class KafkaReplica implements Items {
 
   private void catchUpIfNeeded() {
     if (!reservation.mayHaveForgottenOffsets()) {
-      holdsAllPolledEntries = true;
       caughtUp.complete(null);
-      releaseWaitingCommits();
-    } else if (!replication.hasRecovered()) {
+      endRecovery();
+    } else if (replication.hasRecovered()) {
+      // If this node's journal is outdated, the journals of its neighbors have the missing entries.
+      replication.catchUp().thenRun(this::endRecovery);
+    } else {
       replication.catchUp().thenRun(this::addBarrier);
+    }
+  }
+
+  private void endRecovery() {
+    if (!holdsAllPolledEntries) {
+      holdsAllPolledEntries = true;
+      logs.markEndOfRecovery();
+      recheckWaitingCommits();
     }
   }
 
@@ -139,7 +149,7 @@ final class KafkaReplica implements Items {
   }
 
   private boolean canCommit(Map<String, Long> offsets) {
-    return holdsAllPolledEntries ? !logs.hasPendingEntryAt(offsets) : logs.isVisibleUpTo(offsets);
+    return holdsAllPolledEntries ? !logs.mustDelayCommit(offsets) : logs.isVisibleUpTo(offsets);
   }
 
   private void releaseWaitingCommits() {
@@ -213,8 +223,12 @@ final class KafkaReplica implements Items {
     logs.markStable(incarnation, length);
     if (incarnation.equals(replication.incarnation())) {
       // Every peer has confirmed an item of this incarnation, and has sent all that it held then.
-      holdsAllPolledEntries = true;
+      endRecovery();
     }
+    recheckWaitingCommits();
+  }
+
+  private void recheckWaitingCommits() {
     if (!waitingCommits.isEmpty()) {
       // The commits add items, which must wait until the engine has applied its whole batch.
       scheduler.after(Duration.ZERO, this::releaseWaitingCommits);

@@ -107,13 +107,19 @@ final class MergedLogs {
     /** The highest commit that every node is known to hold. It is at most the committed offset. */
     long stableCommittedOffset = NO_OFFSET;
 
+    /** The highest offset that this node held at the end of its recovery. */
+    long lastRecoveredOffset = NO_OFFSET;
+
     void advanceClockPast(long offset) {
       clock = Math.max(clock, offset + 1);
     }
 
-    boolean isPending(long offset) {
+    boolean mustDelayCommit(long offset) {
+      // A recovered entry may have been visible before the crash, so no cap may exclude it.
+      long recovered = Math.min(offset, lastRecoveredOffset);
       return offset > lastVisibleOffset
-          && pendingAppends.stream().anyMatch(append -> append.offset() == offset);
+          && pendingAppends.stream()
+              .anyMatch(append -> append.offset() == offset || append.offset() <= recovered);
     }
 
     /** Returns up to {@code limit} visible entries, starting at the given offset or above it. */
@@ -235,10 +241,16 @@ final class MergedLogs {
     return true;
   }
 
-  /** Returns whether any given offset belongs to an entry that has arrived but is not visible. */
-  boolean hasPendingEntryAt(Map<String, Long> offsets) {
+  void markEndOfRecovery() {
+    keyLogs.values().forEach(log -> log.lastRecoveredOffset = log.clock - 1);
+  }
+
+  /**
+   * Returns whether a commit names a pending entry, or covers a recovered entry that is pending.
+   */
+  boolean mustDelayCommit(Map<String, Long> offsets) {
     for (Map.Entry<String, Long> keyAndOffset : offsets.entrySet()) {
-      if (keyLogOrEmpty(keyAndOffset.getKey()).isPending(keyAndOffset.getValue())) {
+      if (keyLogOrEmpty(keyAndOffset.getKey()).mustDelayCommit(keyAndOffset.getValue())) {
         return true;
       }
     }

@@ -109,9 +109,10 @@ class KafkaRestartTest {
     assertThat(offsetsIn(settle(cluster, 2, LIST))).isEqualTo(Map.of("k", 2L));
   }
 
-  @Test
-  void restartedNodeCapsACommitBeyondTheEndOnceAllNodesHaveAnswered() {
-    TestCluster<Kafka> cluster = threeNodesWithAnEntry("memory");
+  @ParameterizedTest
+  @ValueSource(strings = {"memory", "lin-kv", "disk"})
+  void restartedNodeCapsACommitBeyondTheEndAtTheLastEntry(String durability) {
+    TestCluster<Kafka> cluster = threeNodesWithAnEntry(durability);
     cluster.node(1).restart();
 
     settle(cluster, 1, "{'type':'commit_offsets','offsets':{'k':99}}");
@@ -127,5 +128,16 @@ class KafkaRestartTest {
     cluster.node(1).restart();
 
     assertThat(settle(cluster, 1, SEND).body(Kafka.SendOk.class).offset()).isEqualTo(4);
+  }
+
+  @Test
+  void nodeWithAJournalCapsACommitWhileAnotherLeafIsDown() {
+    TestCluster<Kafka> cluster = threeNodesWithAnEntry("disk");
+    cluster.node(2).kill();
+    cluster.node(1).restart();
+
+    settle(cluster, 1, "{'type':'commit_offsets','offsets':{'k':3}}");
+
+    assertThat(offsetsIn(settle(cluster, 1, LIST))).isEqualTo(Map.of("k", 2L));
   }
 }
