@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which failures of real processes a busy machine excuses. */
 class BusyMachineTest {
@@ -56,31 +58,42 @@ class BusyMachineTest {
 
   private static final Latency LATENCY = new Latency(100, SECOND, SECOND, SECOND, SECOND);
 
+  private static Run runWith(ProtocolViolation violation, boolean ranLate) {
+    return run(List.of(new Violation(violation).anomaly()), ranLate ? RAN_LATE : List.of(), 0);
+  }
+
   private static Run runWithoutInit(boolean isComputing) {
-    ProtocolViolation timeout =
-        new ProtocolViolation.InitTimedOut("n0", 10, "", isComputing, List.of());
-    return run(List.of(new Violation(timeout).anomaly()), List.of(), 0);
+    return runWith(new ProtocolViolation.InitTimedOut("n0", 10, "", isComputing, List.of()), false);
   }
 
   @Test
-  void missedInitIsExcusedOnlyIfOtherProgramsCompeteWithAComputingNode() {
-    assertThat(machine.excuse(runWithoutInit(true), limits))
+  void missedInitOfAComputingNodeIsExcusedIfOtherProgramsCompeteWithIt() {
+    assertThat(new BusyMachine(25, 2, () -> 0.5).excuse(runWithoutInit(true), limits))
         .get()
         .asString()
         .contains("load of 25");
-    assertThat(machine.excuse(runWithoutInit(false), limits)).isEmpty();
     assertThat(new BusyMachine(25, 2, () -> 1).excuse(runWithoutInit(true), limits)).isEmpty();
   }
 
-  @Test
-  void missedTopologyIsExcusedOnlyIfOtherProgramsStarveTheNode() {
-    ProtocolViolation timeout =
+  @ParameterizedTest
+  @CsvSource({"0.1, false, true", "0.5, true, true", "0.5, false, false", "1, true, false"})
+  void missedSetUpOfAnIdleNodeIsExcusedIfOtherProgramsStarveItOrDelayTheTester(
+      double shareOfCore, boolean ranLate, boolean isExcused) {
+    BusyMachine busy = new BusyMachine(25, 2, () -> shareOfCore);
+    ProtocolViolation init = new ProtocolViolation.InitTimedOut("n0", 10, "", false, List.of());
+    ProtocolViolation topology =
         new ProtocolViolation.SetUpFailed(
             "n0", "topology", new RpcException(ErrorCode.TIMEOUT, "no reply"), List.of());
-    Run run = run(List.of(new Violation(timeout).anomaly()), List.of(), 0);
 
-    assertThat(machine.excuse(run, limits)).isPresent();
-    assertThat(new BusyMachine(25, 2, () -> 0.5).excuse(run, limits)).isEmpty();
+    assertThat(busy.excuse(runWith(init, ranLate), limits).isPresent()).isEqualTo(isExcused);
+    assertThat(busy.excuse(runWith(topology, ranLate), limits).isPresent()).isEqualTo(isExcused);
+  }
+
+  @Test
+  void replyToInitWithoutANewlineIsNotExcused() {
+    ProtocolViolation init = new ProtocolViolation.InitTimedOut("n0", 10, "{}", false, List.of());
+
+    assertThat(machine.excuse(runWith(init, true), limits)).isEmpty();
   }
 
   @Test

@@ -29,8 +29,8 @@ import java.util.function.DoubleSupplier;
  *
  * <pre>
  * the run failed because of   and is excused if
- * a missing init_ok           the node was still computing, and other programs compete with it
- * a missing topology_ok       other programs starve the machine
+ * a missing init_ok           other programs starve the machine, or they compete for its cores
+ *   or topology_ok            while the node was still computing or the tester ran late
  * a latency over its limit    the tester ran late too
  * requests that timed out     other programs starve the machine, and such requests succeeded too
  * </pre>
@@ -136,13 +136,26 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
       return ranLate(run) ? findExcessLatency(run, limits) : Optional.empty();
     }
     Anomaly gravest = failures.gravestAnomaly();
-    boolean mayBeLate =
-        gravest.evidence() instanceof ProtocolViolation.InitTimedOut timeout
-            ? timeout.isComputing() && shareOfCore.getAsDouble() < CONTESTED_SHARE
-            : (isTimeoutOfSetUp(gravest)
-                    || (mayFollowFromTimeouts(gravest) && hasOccasionalTimeouts(run)))
-                && shareOfCore.getAsDouble() < STARVED_SHARE;
-    return mayBeLate ? Optional.of(gravest.evidence().summary()) : Optional.empty();
+    return mayBeLate(gravest, run) ? Optional.of(gravest.evidence().summary()) : Optional.empty();
+  }
+
+  private boolean mayBeLate(Anomaly gravest, Run run) {
+    if (gravest.evidence() instanceof ProtocolViolation.InitTimedOut timeout) {
+      // An idle node whose reply lacks only its newline has had enough time.
+      return timeout.isComputing()
+          ? shareOfCore.getAsDouble() < CONTESTED_SHARE
+          : timeout.unterminatedLine().isEmpty() && mayHaveDelayedStart(run);
+    } else if (isTimeoutOfSetUp(gravest)) {
+      return mayHaveDelayedStart(run);
+    }
+    return mayFollowFromTimeouts(gravest)
+        && hasOccasionalTimeouts(run)
+        && shareOfCore.getAsDouble() < STARVED_SHARE;
+  }
+
+  /** A node that waits for a processor uses so little processor time that it seems to be idle. */
+  private boolean mayHaveDelayedStart(Run run) {
+    return shareOfCore.getAsDouble() < (ranLate(run) ? CONTESTED_SHARE : STARVED_SHARE);
   }
 
   private static boolean isTimeoutOfSetUp(Anomaly anomaly) {
