@@ -83,7 +83,7 @@ class CheckIT extends LauncherFixture {
   @Test
   @Tag("long")
   @Requires(Tool.PYTHON)
-  void passedPartRunsAgainOnlyAfterItsInputsHaveChanged() throws Exception {
+  void passIsMarkedOnceItsInputsHaveChanged() throws Exception {
     outputWithStatus(0, "init", "python");
     solveEchoInPython();
     assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo passed:", "Part 2:");
@@ -91,7 +91,7 @@ class CheckIT extends LauncherFixture {
     assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo (passed) ");
 
     Files.writeString(project.resolve("echo.py"), "#!/bin/sh\n");
-    assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo FAILED", "Part 1:");
+    assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo (passed)*", "Part 2:");
   }
 
   @Test

@@ -152,7 +152,7 @@ class ReleasedFilesIT {
   @Tag("long")
   void progressSurvivesAnUpgrade(Path sample) throws Exception {
     assertThat(checkIn(Released.copy(sample, directory), 1))
-        .containsSubsequence("2-unique-ids FAILED", "tested again", "1-echo passed");
+        .containsSubsequence("1-echo", "(passed)*", "2-unique-ids FAILED");
   }
 
   @ParameterizedTest

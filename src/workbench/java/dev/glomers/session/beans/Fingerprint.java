@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -59,12 +58,5 @@ public record Fingerprint(SortedMap<Path, String> hashes) {
     return Stream.concat(hashes.keySet().stream(), other.hashes.keySet().stream())
         .filter(file -> !Objects.equals(hashes.get(file), other.hashes.get(file)))
         .findFirst();
-  }
-
-  /** Returns one hash of all files but some. */
-  public String hashWithout(Set<Path> excluded) {
-    SortedMap<Path, String> covered = new TreeMap<>(hashes);
-    covered.keySet().removeAll(excluded);
-    return Sha256.of(covered.toString());
   }
 }

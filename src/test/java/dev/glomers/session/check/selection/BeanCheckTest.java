@@ -135,6 +135,7 @@ class BeanCheckTest {
     Files.writeString(directory.resolve(".env"), "WRONG=true\n");
 
     assertThat(check().verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(listener.notices).singleElement().asString().contains("1-echo again", "./.env");
   }
 
   @Test

@@ -235,7 +235,7 @@ class CheckPropertyTest {
           .isEqualTo(expected.programName());
       if (status.origin() == Origin.EARLIER_VERSION) {
         assertThat(command).as("%s", log).isEmpty();
-        verifyPassOfEarlierVersion(status, slow.get());
+        verifyPassOfEarlierVersion(status, quick.get(), slow.get());
         continue;
       }
       assertThat(status.result().verdict())
@@ -249,10 +249,19 @@ class CheckPropertyTest {
     }
   }
 
-  /** Such a pass must be the program's own, and the next part must have the same program. */
-  private void verifyPassOfEarlierVersion(PartStatus status, CheckResult slow) {
+  /**
+   * Such a pass must be the program's own. Either the next part has the same program, or the pass
+   * is of real processes and the check fails anyway.
+   */
+  private void verifyPassOfEarlierVersion(PartStatus status, CheckResult quick, CheckResult slow) {
     String number = Course.numberOf(status.part());
     assertThat(machine.passes).as("%s", log).contains(number + " " + status.programName());
+    boolean hasUnsolvedProgram =
+        quick.unsolved().stream()
+            .anyMatch(each -> !(each.result() instanceof PartResult.NoProgram));
+    if (hasUnsolvedProgram && !((PartResult.Passed) status.result()).isSimulated()) {
+      return;
+    }
     List<String> numbers = Course.lessons().stream().map(Lesson::number).toList();
     int index = numbers.indexOf(number);
     assertThat(number).as("%s", log).isNotIn("1", "2", "3e", "4", "5c", "6c");

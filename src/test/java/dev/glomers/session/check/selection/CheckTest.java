@@ -120,20 +120,123 @@ class CheckTest {
   }
 
   @Test
-  void partInProgressFailsBeforeTheEarlierPartsAreTestedAgain() throws IOException {
-    machine.write(FILE, "bin=node.py");
-    machine.writeScript("node.py", "solves:1");
+  void partInProgressFailsBeforeTheEarlierPartsAreSimulatedAgain() throws IOException {
+    // A build command keeps the parts from being simulated at the same time.
+    machine.write(FILE, "go=node\nbuild=cp go.mod copy");
+    machine.writeGoNode("node", "solves:1");
     machine.check("");
-    machine.writeScript("node.py", "broken");
+    machine.writeGoNode("node", "broken");
 
     assertThat(printed(machine.check("")))
         .contains("1-echo FAILED")
         .doesNotContain("2-unique-ids FAILED:");
-    assertThat(machine.tests).containsExactly("2 real", "1 real");
+    assertThat(machine.tests).containsExactly("2 simulated", "1 simulated");
+    assertThat(machine.notices)
+        .containsExactly("testing 1-echo again, because its compiled program has changed");
     assertThat(machine.earlyFailures)
         .map(CheckTest::printed)
         .singleElement(STRING)
         .contains("2-unique-ids FAILED:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "1"})
+  void realProcessesOfEarlierPartsWaitUntilThePartInProgressPasses(String firstCheck)
+      throws IOException {
+    machine.write(FILE, "bin=node.py");
+    machine.writeScript("node.py", "solves:1");
+    machine.check(firstCheck);
+
+    machine.writeScript("node.py", "broken");
+    assertThat(printed(machine.check(""))).contains("1-echo (passed)*", "2-unique-ids FAILED");
+    assertThat(machine.tests).containsExactly("2 real");
+    assertThat(machine.earlyFailures).isEmpty();
+    assertThat(machine.notices).isEmpty();
+
+    machine.writeScript("node.py", "solves:1");
+    assertThat(printed(machine.check(""))).contains("1-echo (passed) ");
+
+    machine.writeScript("node.py", "solves:2");
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED");
+    assertThat(machine.tests).containsExactly("2 real", "1 real");
+    assertThat(machine.notices)
+        .containsExactly("testing 1-echo again, because ./node.py has changed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BUG, TEST_FAILED", "SYNTAX, ERROR"})
+  void earlierProgramsAreNotEvenBuiltWhileThePartInProgressIsUnsolved(
+      String mistake, ExitStatus status) throws IOException {
+    machine.write(FILE, "1.build=cp echo.txt echo\n1.bin=echo\n2.go=ids\n3.go=broadcast");
+    machine.write("echo.txt", "solves:1");
+    machine.writeGoNode("ids", "solves:2 STORM");
+    machine.writeGoNode("broadcast", "");
+    machine.check("");
+    machine.writeGoNode("broadcast", mistake);
+
+    CheckResult result = machine.check("");
+
+    assertThat(result.exitStatus()).isEqualTo(status);
+    assertThat(printed(result)).contains("1-echo (passed)*", "2-unique-ids (passed)*");
+    assertThat(machine.builds).containsOnly("broadcast");
+  }
+
+  @Test
+  void abandonedPartIsNotThePartInProgress() throws IOException {
+    machine.write(FILE, "bin=node.py");
+    machine.writeScript("node.py", "solves:1");
+    machine.check("");
+    machine.write(FILE, "1.bin=node.py\n4.bin=node.py");
+    machine.writeScript("node.py", "solves:1 edited");
+    machine.check("");
+
+    assertThat(machine.tests).contains("4 real").doesNotContain("1 real");
+  }
+
+  @Test
+  void retestNamesALogThatTheNodeWrites() throws IOException {
+    machine.write(FILE, "1.bin=node.py");
+    machine.writeScript("node.py", "solves:1");
+    machine.beforeStep = () -> assertThat(machine).satisfies(it -> it.write("debug.log", ""));
+    machine.check("");
+    machine.check("");
+
+    assertThat(machine.notices).contains("testing 1-echo again, because ./debug.log has changed");
+  }
+
+  @Test
+  void retestNamesAFewOfTheAddedAndRemovedFiles() throws IOException {
+    machine.write(FILE, "1.bin=node.py");
+    machine.writeScript("node.py", "solves:1");
+    Path removed = machine.write("z", "");
+    machine.check("");
+    Files.delete(removed);
+    for (int i = 1; i <= 4; i++) {
+      machine.write("a/" + i, "");
+    }
+    machine.check("");
+
+    assertThat(machine.notices)
+        .contains(
+            "testing 1-echo again, because ./z, ./a/1, ./a/2 and 2 other inputs have changed");
+  }
+
+  @Test
+  void progressSurvivesTheUpgradeFromRelease891e879() throws IOException {
+    machine.write(FILE, "bin=node.py");
+    machine.writeScript("node.py", "solves:1");
+    machine.write(
+        ".glomers-cache/1-echo.result.json",
+        """
+        {"program": "{bin=node.py}", "hash": "a", "verdict": "PASSED",
+         "isSimulated": false, "figures": {}, "isWeak": false, "caveats": []}
+        """);
+    assertThat(printed(machine.check(""))).contains("1-echo (passed)*");
+
+    machine.writeScript("node.py", "solves:1 solves:2");
+    machine.check("");
+    assertThat(machine.notices)
+        .containsExactly("testing 1-echo again, because the version of Glomers has changed");
   }
 
   @Test

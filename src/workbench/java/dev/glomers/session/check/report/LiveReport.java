@@ -28,7 +28,7 @@ public record LiveReport(Console out) implements Check.Listener {
             finding.report().explanation());
   }
 
-  /** Real processes may need minutes for the earlier parts, so the failure does not wait. */
+  /** The tests of the earlier parts take a while, so the failure does not wait. */
   @Override
   public void beforeRetest(CheckResult partInProgress) {
     PartStatus status = partInProgress.focus().orElseThrow();

@@ -23,6 +23,11 @@ interface Assignment {
     return Optional.empty();
   }
 
+  /** Returns the present inputs of real processes, unless only a compiler could tell them. */
+  default Optional<Inputs> inputsWithoutBuild(ProgramSettings program) throws IOException {
+    return Optional.empty();
+  }
+
   /** Returns lines that show how to give an unsolved part another program of the project. */
   default List<String> describeOtherPrograms(Part part) {
     return List.of();

@@ -38,7 +38,7 @@ final class BeanAssignment implements Assignment {
   /** The source file of each challenge, relative to the project's root. */
   private final Map<String, Path> filesByBeanName = new HashMap<>();
 
-  private final Map<String, String> hashesByPartName = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, String>> hashesByPartName = new ConcurrentHashMap<>();
 
   /**
    * Creates the assignment of the classes that the calling thread sees.
@@ -89,10 +89,16 @@ final class BeanAssignment implements Assignment {
     if (!Fingerprint.ofRun(project.root()).equals(sources)) {
       return Optional.empty();
     }
-    String hash =
-        hashesByPartName.computeIfAbsent(
-            part.name(), unused -> sources.hashWithout(unreachableChallenges(part)));
-    return Optional.of(Inputs.withEnvironment(hash, List.of()));
+    Map<String, String> hashes =
+        hashesByPartName.computeIfAbsent(part.name(), unused -> hashesOfReachableFiles(part));
+    return Optional.of(Inputs.withEnvironment(hashes, List.of()));
+  }
+
+  private Map<String, String> hashesOfReachableFiles(Part part) {
+    Map<String, String> hashes = new HashMap<>();
+    sources.hashes().forEach((file, hash) -> hashes.put("./" + file, hash));
+    unreachableChallenges(part).forEach(file -> hashes.remove("./" + file));
+    return hashes;
   }
 
   /** Returns the files of the challenges that a part neither injects nor names, even indirectly. */

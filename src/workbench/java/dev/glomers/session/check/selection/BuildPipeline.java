@@ -160,7 +160,7 @@ final class BuildPipeline implements AutoCloseable {
           new ResultOfBuild(
               pass.withWeakness(failure.withSummary(summary)),
               confirmation.origin(),
-              confirmation.hash()));
+              confirmation.inputs()));
     }
     listener.notice(
         "using real processes for %s, because the native build does not have the simulated anomaly (%s). %s"

@@ -3,14 +3,11 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.beans.Fingerprint;
-import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
-import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.course.Course;
-import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
@@ -40,7 +37,7 @@ public final class Check {
     /** Receives each part that the check has tested, as soon as the part has its result. */
     void finished(PartStatus status);
 
-    /** Receives the unsolved part in progress, if the check has to test earlier parts again. */
+    /** Receives the unsolved part in progress, if the check still has to test earlier parts. */
     default void beforeRetest(CheckResult partInProgress) {}
   }
 
@@ -57,6 +54,12 @@ public final class Check {
   /** The unsolved part in progress, until the listener has received it. */
   private final AtomicReference<@Nullable CheckResult> unannounced = new AtomicReference<>();
 
+  /**
+   * Whether the part in progress has been checked and is unsolved. The check then cannot succeed,
+   * so it spends no time on confirming the earlier passes of real processes.
+   */
+  private boolean defersRetests;
+
   private Check(
       CheckRequest request,
       Path root,
@@ -69,7 +72,7 @@ public final class Check {
     this.assignment = assignment;
     this.tester = tester;
     this.listener = listener;
-    passes = new RememberedPasses(CacheDirectory.ofProject(root), request.usesProject());
+    passes = new RememberedPasses(root, request.usesProject());
   }
 
   /**
@@ -123,8 +126,8 @@ public final class Check {
   }
 
   /**
-   * Takes the parts in order. The part that failed last is tested ahead of its turn, so that the
-   * learner sees its failure at once, but its result counts only when its turn has come.
+   * Takes the parts in order. The part in progress is tested ahead of its turn, so that the learner
+   * sees its failure at once, but its result counts only when its turn has come.
    */
   private CheckResult checkParts(List<Part> parts) throws IOException {
     Optional<PartStatus> ahead = request.reusesPasses() ? checkAhead(parts) : Optional.empty();
@@ -153,25 +156,53 @@ public final class Check {
         shown.stream().flatMap(part -> statusOf(part).stream()).toList());
   }
 
-  /** Checks the first part that has not passed, if the learner has begun that part. */
   private Optional<PartStatus> checkAhead(List<Part> parts) throws IOException {
+    Optional<Part> inProgress = findPartInProgress(parts);
+    if (inProgress.isEmpty()) {
+      return Optional.empty();
+    }
+    Part part = inProgress.get();
+    List<Part> earlier = parts.subList(0, parts.indexOf(part));
+    // A new part may wait for its turn if the earlier parts need only the simulator.
+    if (passes.findLastVerdict(part).isEmpty()
+        && earlier.stream().noneMatch(this::hasPassedAsProcesses)) {
+      return Optional.empty();
+    }
+    // The earlier parts are built meanwhile, to see whether their passes still hold.
+    lookAhead(part);
+    earlier.forEach(this::lookAhead);
+    PartStatus status = check(part);
+    if (stopsTheCheck(status)) {
+      defersRetests = true;
+      List<Part> alone = List.of(part);
+      unannounced.set(new CheckResult(request.spec(), alone, alone, List.of(status)));
+    }
+    return Optional.of(status);
+  }
+
+  /** Returns the first part that has a program and has not passed. */
+  private Optional<Part> findPartInProgress(List<Part> parts) throws IOException {
     for (Part part : parts) {
       Optional<Verdict> last = passes.findLastVerdict(part);
-      if (last.isEmpty() && assignment.programOf(part).isPresent()) {
-        break;
-      } else if (last.isPresent() && !last.get().allowsProgress()) {
-        // The earlier parts are built meanwhile, to see whether their passes still hold.
-        lookAhead(part);
-        parts.subList(0, parts.indexOf(part)).forEach(this::lookAhead);
-        PartStatus status = check(part);
-        if (stopsTheCheck(status)) {
-          List<Part> alone = List.of(part);
-          unannounced.set(new CheckResult(request.spec(), alone, alone, List.of(status)));
-        }
-        return Optional.of(status);
+      if (last.isPresent() && last.get().allowsProgress()) {
+        continue;
+      }
+      if (last.isPresent() && assignment.programOf(part).isEmpty()) {
+        assignment.searchMissing();
+      }
+      if (assignment.programOf(part).isPresent()) {
+        return Optional.of(part);
       }
     }
     return Optional.empty();
+  }
+
+  private boolean hasPassedAsProcesses(Part part) {
+    return assignment
+        .programOf(part)
+        .flatMap(program -> passes.findLastPass(part, program))
+        .filter(pass -> !pass.isSimulated())
+        .isPresent();
   }
 
   private PartStatus check(Part part) throws IOException {
@@ -183,7 +214,11 @@ public final class Check {
     if (program.isEmpty() || isSuperseded(part, program.get())) {
       return statusOf(part).orElseThrow();
     }
-    ResultOfBuild tested = pipeline.test(part, program.get(), judgeOf(part, program.get()));
+    PartJudge judge = judgeOf(part, program.get());
+    ResultOfBuild tested =
+        defersRetests && hasPassedAsProcesses(part)
+            ? judge.recallLastPass()
+            : pipeline.test(part, program.get(), judge);
     Tasks.throwIfCanceled();
     if (tested.result() instanceof Failed) {
       assignment.verifyGuess(part);
@@ -199,23 +234,16 @@ public final class Check {
     return status;
   }
 
-  /** Returns a judge that runs the tests of a part, unless the part's last pass still holds. */
-  private BuildPipeline.Judge judgeOf(Part part, ProgramSettings program) {
-    return nodes -> {
-      Optional<Inputs> inputs = assignment.inputsOf(part, program, nodes);
-      Optional<String> hash = inputs.map(known -> RememberedPasses.hashOf(part, known));
-      Optional<Passed> pass = hash.flatMap(known -> passes.findPass(part, program, known));
-      if (request.reusesPasses() && pass.isPresent()) {
-        return new ResultOfBuild(pass.get(), Origin.UNCHANGED, hash);
-      }
-      Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
-      TestSpec spec =
-          request.spec().but().part(part.name()).program(program.program().orElse(null)).build();
-      PartResult result = tester.test(spec, part, nodes);
-      // After a save during the tests, it is unknown which version they have tested.
-      boolean isStable = assignment.inputsOf(part, program, nodes).equals(inputs);
-      return new ResultOfBuild(result, Origin.THIS_CHECK, isStable ? hash : Optional.empty());
-    };
+  private PartJudge judgeOf(Part part, ProgramSettings program) {
+    TestSpec spec =
+        request.spec().but().part(part.name()).program(program.program().orElse(null)).build();
+    PartJudge.Tests tests =
+        (nodes, change) -> {
+          Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
+          change.ifPresent(text -> listener.notice("testing " + part + " again, because " + text));
+          return tester.test(spec, part, nodes);
+        };
+    return new PartJudge(part, program, assignment, passes, request.reusesPasses(), tests);
   }
 
   /**
@@ -238,7 +266,8 @@ public final class Check {
 
   private void lookAhead(Part part) {
     Optional<ProgramSettings> program = assignment.programOf(part);
-    if (program.isPresent() && !isSuperseded(part, program.get())) {
+    boolean mayBeDeferred = request.reusesPasses() && hasPassedAsProcesses(part);
+    if (program.isPresent() && !mayBeDeferred && !isSuperseded(part, program.get())) {
       pipeline.lookAhead(part, program.get(), judgeOf(part, program.get()));
     }
   }

@@ -4,25 +4,30 @@ import dev.glomers.session.project.ProjectFiles;
 import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Everything that could change the behavior of a built program, at one point in time.
  *
- * @param build describes what Glomers has compiled, and the environment if the program can see it
+ * @param values the hashes of what Glomers has compiled, and the environment if the program can see
+ *     it. Each key is the name by which the user knows that input.
  * @param files the further files that the program could read
  */
-record Inputs(String build, FileSnapshot files) {
+record Inputs(Map<String, String> values, FileSnapshot files) {
   /** The shell changes these variables by itself. */
   private static final Set<String> SHELL_VARIABLES = Set.of("PWD", "OLDPWD", "SHLVL", "_");
 
   /** Returns the inputs of a program that sees the environment, and the files below some paths. */
-  static Inputs withEnvironment(String build, List<Path> paths) throws IOException {
-    Map<String, String> environment = new TreeMap<>(System.getenv());
-    environment.keySet().removeAll(SHELL_VARIABLES);
-    return new Inputs(build + environment, ProjectFiles.inputs(paths));
+  static Inputs withEnvironment(Map<String, String> build, List<Path> paths) throws IOException {
+    Map<String, String> values = new HashMap<>(build);
+    for (Map.Entry<String, String> variable : System.getenv().entrySet()) {
+      if (!SHELL_VARIABLES.contains(variable.getKey())) {
+        values.put("$" + variable.getKey(), variable.getValue());
+      }
+    }
+    return new Inputs(values, ProjectFiles.inputs(paths));
   }
 }

@@ -17,6 +17,7 @@ import dev.glomers.sweep.Verdict;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,8 @@ final class ProgressStore {
 
   /** The hashes of older releases cannot be compared with ours, so their passes are outdated. */
   private static final String LEGACY_HASH = "legacy";
+
+  private static final String FILE_HASHES = "file-hashes";
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
@@ -128,8 +131,41 @@ final class ProgressStore {
   }
 
   void put(Part part, Entry entry) {
+    write(fileOf(part), entry);
+  }
+
+  /** Returns the {@linkplain InputHashes#abbreviated inputs} of a part's last pass, if any. */
+  Map<String, String> findInputs(Part part) {
+    return readMap(inputsFileOf(part));
+  }
+
+  void putInputs(Part part, Map<String, String> inputs) {
+    write(inputsFileOf(part), inputs);
+  }
+
+  /** Returns the entries of the {@link FileHashCache}, in a map that the caller may change. */
+  Map<String, String> findFileHashes() {
+    return readMap(FILE_HASHES);
+  }
+
+  void putFileHashes(Map<String, String> entries) {
+    write(FILE_HASHES, entries);
+  }
+
+  private Map<String, String> readMap(String file) {
+    Map<String, String> map = new HashMap<>();
     try {
-      TextFiles.replace(directory.create().resolve(fileOf(part)), MAPPER.writeValueAsString(entry));
+      JsonNode object = MAPPER.readTree(directory.resolve(file).toFile());
+      object.properties().forEach(field -> map.put(field.getKey(), field.getValue().asText()));
+    } catch (IOException missingOrDamaged) {
+      // No verdict depends on these files.
+    }
+    return map;
+  }
+
+  private void write(String file, Object content) {
+    try {
+      TextFiles.replace(directory.create().resolve(file), MAPPER.writeValueAsString(content));
     } catch (IOException e) {
       Notice.printOnce(
           "the next check will test all parts again, because %s cannot be written"
@@ -139,5 +175,9 @@ final class ProgressStore {
 
   private static String fileOf(Part part) {
     return part.name() + ".result.json";
+  }
+
+  private static String inputsFileOf(Part part) {
+    return part.name() + ".inputs";
   }
 }

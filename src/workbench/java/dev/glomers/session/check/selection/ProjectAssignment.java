@@ -1,5 +1,6 @@
 package dev.glomers.session.check.selection;
 
+import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -158,23 +160,36 @@ final class ProjectAssignment implements Assignment {
     return sentences;
   }
 
-  /**
-   * A simulated module sees nothing but itself. Of a program that Glomers has not compiled, nothing
-   * says which files it reads, so all files of the project count.
-   */
+  /** A simulated module sees nothing but itself. */
   @Override
   public Optional<Inputs> inputsOf(Part part, ProgramSettings settings, NodesUnderTest nodes)
       throws IOException {
-    String build = nodes.buildHash().orElse("");
+    Map<String, String> build = Map.of("its compiled program", nodes.buildHash().orElse(""));
     if (nodes instanceof NodesUnderTest.Simulated) {
       return Optional.of(new Inputs(build, FileSnapshot.EMPTY));
     }
+    return Optional.of(
+        nodes.buildHash().isPresent()
+            ? Inputs.withEnvironment(build, settings.pathsInArguments())
+            : inputsOfExecutable(settings));
+  }
+
+  @Override
+  public Optional<Inputs> inputsWithoutBuild(ProgramSettings settings) throws IOException {
+    UserProgram program = settings.program().orElseThrow();
+    boolean isCompiled = program.isSource() || JvmProgram.at(program.path()).isPresent();
+    return isCompiled ? Optional.empty() : Optional.of(inputsOfExecutable(settings));
+  }
+
+  /**
+   * Of a program that Glomers has not compiled, nothing says which files it reads, so all files of
+   * the project count.
+   */
+  private Inputs inputsOfExecutable(ProgramSettings settings) throws IOException {
     List<Path> paths = new ArrayList<>(settings.pathsInArguments());
-    if (build.isEmpty()) {
-      Path program = settings.program().orElseThrow().path();
-      paths.add(CommandPath.find(program).orElse(program).toAbsolutePath().normalize());
-      paths.add(root);
-    }
-    return Optional.of(Inputs.withEnvironment(build, paths));
+    Path program = settings.program().orElseThrow().path();
+    paths.add(CommandPath.find(program).orElse(program).toAbsolutePath().normalize());
+    paths.add(root);
+    return Inputs.withEnvironment(Map.of(), paths);
   }
 }

@@ -10,7 +10,13 @@ import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.support.text.Sha256;
 import dev.glomers.sweep.Verdict;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The results of a project's earlier checks. A pass holds as long as the program's settings, its
@@ -18,27 +24,74 @@ import java.util.Optional;
  * command line names are not remembered.
  */
 final class RememberedPasses {
-  private final Optional<ProgressStore> store;
+  private static final String GLOMERS = "the version of Glomers";
+  private static final int MAX_NAMED_CHANGES = 3;
 
-  RememberedPasses(CacheDirectory directory, boolean isOfProject) {
-    store = isOfProject ? Optional.of(new ProgressStore(directory)) : Optional.empty();
+  private final Path root;
+  private final Optional<ProgressStore> store;
+  private final FileHashCache fileHashes;
+
+  RememberedPasses(Path root, boolean isOfProject) {
+    this.root = root;
+    ProgressStore ofProject = new ProgressStore(CacheDirectory.ofProject(root));
+    store = isOfProject ? Optional.of(ofProject) : Optional.empty();
+    fileHashes = new FileHashCache(ofProject, Clock.systemUTC());
   }
 
-  /** Returns the hash that a pass must have to hold. */
-  static String hashOf(Part part, Inputs inputs) {
-    return Sha256.of(
-        inputs.build()
-            + inputs.files().hash()
-            + BuildVersion.text()
-            + new Ladder(part).describeSettings()
+  /** Returns the hashes that a pass must have to hold. It reads the files that have changed. */
+  InputHashes hash(Part part, Inputs inputs) {
+    SortedMap<String, String> hashes = new TreeMap<>(inputs.values());
+    hashes.put(GLOMERS, BuildVersion.text());
+    hashes.put(
+        "the configuration of the tests",
+        new Ladder(part).describeSettings()
             + part.givenProperties()
             + part.overridden()
             + CommandLineProperties.get());
+    hashes.replaceAll((name, value) -> Sha256.of(value));
+    fileHashes.hashAll(inputs.files()).forEach((file, hash) -> hashes.put(nameOf(file), hash));
+    return new InputHashes(hashes);
   }
 
-  /** Returns the last pass of a part, if it still holds. */
-  Optional<Passed> findPass(Part part, ProgramSettings program, String hash) {
-    return find(part, program).filter(entry -> entry.hash().equals(hash)).flatMap(Entry::pass);
+  /** Returns a copy of some hashes that matches no version of some files. */
+  InputHashes withUnknownFiles(InputHashes inputs, List<Path> files) {
+    SortedMap<String, String> hashes = new TreeMap<>(inputs.byName());
+    files.forEach(file -> hashes.put(nameOf(file), InputHashes.UNKNOWN));
+    return new InputHashes(hashes);
+  }
+
+  private String nameOf(Path file) {
+    return file.startsWith(root) ? "./" + root.relativize(file) : file.toString();
+  }
+
+  /** Returns whether the last pass of a part still holds. */
+  boolean holds(Part part, ProgramSettings program, InputHashes inputs) {
+    return find(part, program).map(Entry::hash).equals(Optional.of(inputs.combined()));
+  }
+
+  /** Says why the last pass of a part no longer holds, as in {@code ./node.py has changed}. */
+  String describeChange(Part part, ProgramSettings program, InputHashes inputs) {
+    Map<String, String> earlier = store.orElseThrow().findInputs(part);
+    if (!earlier.isEmpty()) {
+      return describeChangeOf(inputs.changedSince(earlier));
+    }
+    // Only older releases have recorded a hash without its inputs.
+    boolean hasHash = !find(part, program).map(Entry::hash).orElse("").isEmpty();
+    return describeChangeOf(hasHash ? List.of(GLOMERS) : List.of());
+  }
+
+  private static String describeChangeOf(List<String> inputs) {
+    if (inputs.isEmpty()) {
+      return "its last test could not confirm the pass";
+    } else if (inputs.size() == 1) {
+      return inputs.get(0) + " has changed";
+    }
+    int count = Math.min(inputs.size() - 1, MAX_NAMED_CHANGES);
+    List<String> rest = inputs.subList(count, inputs.size());
+    return "%s and %s have changed"
+        .formatted(
+            String.join(", ", inputs.subList(0, count)),
+            rest.size() == 1 ? rest.get(0) : rest.size() + " other inputs");
   }
 
   /** Returns the last pass of a part, even if the pass is of an earlier version of the program. */
@@ -64,7 +117,11 @@ final class RememberedPasses {
     Entry entry =
         tested.result().verdict() == Verdict.NO_VERDICT && earlier.isPresent()
             ? Entry.of(program, /* hash= */ "", earlier.get())
-            : Entry.of(program, tested.hash().orElse(""), tested.result());
-    store.ifPresent(results -> results.put(part, entry));
+            : Entry.of(
+                program, tested.inputs().map(InputHashes::combined).orElse(""), tested.result());
+    if (store.isPresent()) {
+      tested.inputs().ifPresent(inputs -> store.get().putInputs(part, inputs.abbreviated()));
+      store.get().put(part, entry);
+    }
   }
 }

@@ -7,6 +7,6 @@ import java.util.Optional;
 /**
  * A part's result, with the version of the program to which it belongs.
  *
- * @param hash the {@link RememberedPasses#hashOf hash} of that version; empty if it is unknown
+ * @param inputs identifies that version; empty if it is unknown, or if the part has not passed
  */
-record ResultOfBuild(PartResult result, Origin origin, Optional<String> hash) {}
+record ResultOfBuild(PartResult result, Origin origin, Optional<InputHashes> inputs) {}

@@ -1,0 +1,79 @@
+package dev.glomers.session.check.selection;
+
+import dev.glomers.part.Part;
+import dev.glomers.session.check.ladder.PartResult;
+import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.selection.PartStatus.Origin;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.ProgramSettings;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Runs the tests of a part, unless the part's last pass still holds. A project may have gigabytes
+ * of files, so the judge hashes them only if there is a pass to compare or to remember.
+ *
+ * @param reusesPass whether the check accepts the pass of an earlier check
+ */
+record PartJudge(
+    Part part,
+    ProgramSettings program,
+    Assignment assignment,
+    RememberedPasses passes,
+    boolean reusesPass,
+    PartJudge.Tests tests)
+    implements BuildPipeline.Judge {
+  interface Tests {
+    /**
+     * Runs the tests of the part.
+     *
+     * @param change says why the part's last pass no longer holds, if that is the reason to run
+     *     them
+     */
+    PartResult run(NodesUnderTest nodes, Optional<String> change) throws IOException;
+  }
+
+  @Override
+  public ResultOfBuild judge(NodesUnderTest nodes) throws IOException {
+    Optional<Inputs> inputs = assignment.inputsOf(part, program, nodes);
+    Optional<Passed> last = passes.findLastPass(part, program);
+    Optional<String> change = Optional.empty();
+    if (reusesPass && last.isPresent() && inputs.isPresent()) {
+      InputHashes hashes = passes.hash(part, inputs.get());
+      if (passes.holds(part, program, hashes)) {
+        return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
+      }
+      // A program that needs real processes tries the simulator in every check, even unchanged.
+      if (last.get().isSimulated() || !(nodes instanceof NodesUnderTest.Simulated)) {
+        change = Optional.of(passes.describeChange(part, program, hashes));
+      }
+    }
+    PartResult result = tests.run(nodes, change);
+    Optional<InputHashes> tested =
+        result instanceof Passed && inputs.isPresent()
+            ? hashTestedVersion(inputs.get(), nodes)
+            : Optional.empty();
+    return new ResultOfBuild(result, Origin.THIS_CHECK, tested);
+  }
+
+  /** If a file was written during the tests, it is unknown which version they have tested. */
+  private Optional<InputHashes> hashTestedVersion(Inputs before, NodesUnderTest nodes)
+      throws IOException {
+    InputHashes hashes = passes.hash(part, before);
+    return assignment
+        .inputsOf(part, program, nodes)
+        .map(after -> passes.withUnknownFiles(hashes, after.files().touchedSince(before.files())));
+  }
+
+  /** Returns the part's last pass, which must exist, without a build or a test. */
+  ResultOfBuild recallLastPass() throws IOException {
+    Passed last = passes.findLastPass(part, program).orElseThrow();
+    Optional<InputHashes> unchanged =
+        assignment
+            .inputsWithoutBuild(program)
+            .map(inputs -> passes.hash(part, inputs))
+            .filter(hashes -> passes.holds(part, program, hashes));
+    Origin origin = unchanged.isPresent() ? Origin.UNCHANGED : Origin.EARLIER_VERSION;
+    return new ResultOfBuild(last, origin, unchanged);
+  }
+}
