@@ -7,16 +7,20 @@ import dev.glomers.Tool;
 import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.CounterBug;
 import dev.glomers.explanation.corpus.TransactionBug;
+import dev.glomers.guest.process.StderrFilter;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,12 +48,60 @@ class WorkloadDetectorTest {
                 request -> {
                   throw new IllegalStateException("a typo");
                 });
-    TestRunner nodes =
-        (test, seed, trace) ->
-            Simulation.of(test, (NodeFactory) unused -> crashing).run(seed, trace);
-    List<Part> parts = List.of(Parts.find().get("1"), Parts.find().get("3a"));
 
-    assertThat(WorkloadDetector.reactionsOf(nodes, parts).crashed()).containsExactly(parts.get(1));
+    assertThat(brokenPartsOf(crashing)).containsExactly("3a-broadcast");
+  }
+
+  record Generate() {}
+
+  record Read() {}
+
+  record ReadOk(List<Integer> messages) {}
+
+  @Test
+  void replyOfTheWrongShapeIsAnAttempt() throws Exception {
+    assertThat(
+            brokenPartsOf(
+                (cluster, on) -> on.request(Generate.class, request -> new ReadOk(List.of()))))
+        .containsExactly("2-unique-ids");
+  }
+
+  @Test
+  void slowRefusalIsNoAttempt() throws Exception {
+    NodeFactory factory = unused -> (cluster, on) -> {};
+    AtomicBoolean isBusy = new AtomicBoolean(true);
+    TestRunner.Factory nodes =
+        adjustment ->
+            (test, seed, trace) -> {
+              // The first run ends before the node has seen its request.
+              Simulation idle = Simulation.of(test, factory);
+              return (isBusy.getAndSet(false) ? idle : adjustment.apply(idle)).run(seed, trace);
+            };
+
+    assertThat(new RefusalProbe(nodes, OfficialTest.of("echo").build(), Trace.NONE).isRefused())
+        .isTrue();
+  }
+
+  @Test
+  void readOfABroadcastNodeIsNoAttemptAtTheCounter() throws Exception {
+    assertThat(
+            brokenPartsOf(
+                (cluster, on) -> on.request(Read.class, request -> new ReadOk(List.of()))))
+        .isEmpty();
+  }
+
+  private static List<String> brokenPartsOf(Challenge challenge) throws Exception {
+    NodeFactory factory = unused -> challenge;
+    TestRunner.Factory nodes =
+        adjustment ->
+            (test, seed, trace) -> adjustment.apply(Simulation.of(test, factory)).run(seed, trace);
+    return brokenPartsOf(nodes, "2", "3a", "4");
+  }
+
+  private static List<String> brokenPartsOf(TestRunner.Factory nodes, String... numbers)
+      throws Exception {
+    List<Part> parts = Stream.of(numbers).map(Parts.find()::get).toList();
+    return WorkloadDetector.reactionsOf(nodes, parts).broken().stream().map(Part::name).toList();
   }
 
   @Test
@@ -70,17 +122,17 @@ class WorkloadDetectorTest {
     Path file = Files.writeString(directory.resolve("node.py"), script);
     UserProgram program =
         new UserProgram(Path.of("python3"), UserProgram.Kind.FILE, null, List.of(file.toString()));
-    List<Part> parts = Stream.of("1", "2", "3a").map(Parts.find()::get).toList();
 
     try (RealProcesses nodes = RealProcesses.build(program)) {
-      assertThat(WorkloadDetector.reactionsOf(nodes::run, parts).crashed())
-          .containsExactly(parts.get(2));
+      assertThat(
+              brokenPartsOf(adjustment -> nodes.runner(adjustment, StderrFilter.NONE), "1", "3a"))
+          .containsExactly("3a-broadcast");
     }
   }
 
   private static List<String> partsImplementedBy(Bug bug) throws Exception {
     TestRunner nodes = (test, seed, trace) -> bug.simulation(test).run(seed, trace);
-    return WorkloadDetector.reactionsOf(nodes, Parts.find().matching("all")).answered().stream()
+    return WorkloadDetector.partsAnsweredBy(nodes, Parts.find().matching("all")).stream()
         .map(Part::name)
         .toList();
   }

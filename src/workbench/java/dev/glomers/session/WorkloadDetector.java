@@ -6,27 +6,22 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Notice;
-import dev.glomers.workload.AnomalyKind;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,46 +59,27 @@ public final class WorkloadDetector {
           entry("txn-rw-register", patterns("\"r\",\\d+,\\d")),
           entry("txn-list-append", patterns("\"r\",\\d+,\\[")));
 
-  /** The anomalies that end a node, or after which Maelstrom no longer listens to the node. */
-  private static final List<AnomalyKind> CRASHES =
-      List.of(
-          CommonAnomalies.NO_INIT,
-          CommonAnomalies.ENDED,
-          CommonAnomalies.CLOSED_STDOUT,
-          CommonAnomalies.NOT_A_MESSAGE,
-          CommonAnomalies.BUSY_LOOP);
-
-  /** Matches the error with which Maelstrom's libraries report the exception of a handler. */
-  private static final Pattern CRASH_REPLY =
-      Pattern.compile("\"code\":" + ErrorCode.CRASH.code() + "\\b");
-
-  /** Matches the type of a client's request other than {@code init}. */
-  private static final Pattern TYPE = Pattern.compile("\"type\":\"(?!init\")(\\w+)\"");
-
   /**
    * The outcome of probing the program with one workload.
    *
    * @param implemented whether the replies matched all patterns of the workload
-   * @param crashed whether a node crashed, which leaves open whether it implements the workload
-   * @param complaint the words with which a node exited, if they name a request; see {@link
-   *     #complaintOf}
    * @param nodesStarted whether all nodes acknowledged {@code init} in time
    */
-  private record Probe(
-      OfficialTest test,
-      boolean implemented,
-      boolean crashed,
-      Set<String> complaint,
-      boolean nodesStarted) {}
+  private record Probe(boolean implemented, boolean nodesStarted) {}
 
   /**
-   * How a program has reacted to the requests of some parts. It has ignored or refused the requests
-   * of a part that is in neither list.
+   * How a program has reacted to the requests of some parts. It has {@linkplain RefusalProbe
+   * refused} the requests of a part that is in neither list.
    *
-   * @param answered the parts whose requests the program answered, rightly or wrongly
-   * @param crashed the other parts on which the program crashed, or for which it did not start
+   * @param answered the parts whose replies had the right shape, with right or wrong values
+   * @param broken the other parts that the program attempts, or for which it did not start
    */
-  public record Reactions(List<Part> answered, List<Part> crashed) {}
+  public record Reactions(List<Part> answered, List<Part> broken) {}
+
+  /** A probe of a program with the shortened test of one workload. */
+  private interface Task<T> {
+    T run(OfficialTest test, Trace listener) throws IOException;
+  }
 
   private WorkloadDetector() {}
 
@@ -112,48 +88,32 @@ public final class WorkloadDetector {
   }
 
   /** Probes a program with the workloads of some parts, and keeps the order of the parts. */
-  public static Reactions reactionsOf(TestRunner program, List<Part> parts) throws IOException {
-    Map<String, Probe> probesByWorkload = new HashMap<>();
-    for (Probe probe : probeConcurrently(program, parts)) {
-      probesByWorkload.put(probe.test.workload(), probe);
-    }
-    Reactions reactions = new Reactions(new ArrayList<>(), new ArrayList<>());
-    for (Part part : parts) {
-      Probe probe = probesByWorkload.get(part.tests().get(0).workload());
-      if (probe != null && probe.implemented) {
-        reactions.answered.add(part);
-      } else if (probe == null || (probe.crashed && !isRefusal(probe, probesByWorkload.values()))) {
-        reactions.crashed.add(part);
+  public static Reactions reactionsOf(TestRunner.Factory program, List<Part> parts)
+      throws IOException {
+    try (TestPool pool = new TestPool()) {
+      Map<Part, Future<Probe>> probes =
+          submitProbes(pool, program.runner(UnaryOperator.identity()), parts);
+      Map<Part, Future<Boolean>> refusals =
+          submit(
+              pool,
+              parts,
+              (test, listener) -> new RefusalProbe(program, test, listener).isRefused());
+      if (!awaitStart(probes)) {
+        return new Reactions(List.of(), parts);
       }
+      List<Part> answered = awaitParts(probes, Probe::implemented);
+      List<Part> broken = awaitParts(refusals, refuses -> !refuses);
+      broken.removeAll(answered);
+      return new Reactions(answered, broken);
     }
-    return reactions;
   }
 
-  /**
-   * Returns whether a crash is only the way in which a program refuses an unknown request, as
-   * Maelstrom's Go library does. The program then exits with the same words on another workload.
-   */
-  private static boolean isRefusal(Probe crash, Collection<Probe> all) {
-    return !crash.complaint.isEmpty()
-        && all.stream().filter(probe -> probe.complaint.equals(crash.complaint)).count() > 1;
-  }
-
-  /**
-   * Returns the lines with which a node exited, without what differs between requests: their types,
-   * numbers and JSON objects. The result is empty unless the node's error names one of the types.
-   */
-  private static Set<String> complaintOf(Run run, Set<String> requestTypes) {
-    String anyType = "\\b(" + String.join("|", requestTypes) + ")\\b";
-    for (Anomaly anomaly : run.anomalies()) {
-      if (anomaly.evidence() instanceof ProtocolViolation.Exited exited
-          && !requestTypes.isEmpty()
-          && Pattern.compile(anyType).matcher(exited.stderr().headline()).find()) {
-        return Stream.concat(Stream.of(exited.stderr().headline()), exited.details().stream())
-            .map(line -> line.replaceAll("[{].*|\\d+|" + anyType, ""))
-            .collect(Collectors.toSet());
-      }
+  /** Returns the parts whose requests a program answers with replies of the right shape. */
+  static List<Part> partsAnsweredBy(TestRunner program, List<Part> parts) throws IOException {
+    try (TestPool pool = new TestPool()) {
+      Map<Part, Future<Probe>> probes = submitProbes(pool, program, parts);
+      return awaitStart(probes) ? awaitParts(probes, Probe::implemented) : List.of();
     }
-    return Set.of();
   }
 
   /**
@@ -166,7 +126,7 @@ public final class WorkloadDetector {
     List<Part> implemented;
     try (Progress progress = Progress.start(name)) {
       progress.show("detecting its workloads");
-      implemented = reactionsOf(program, parts).answered();
+      implemented = partsAnsweredBy(program, parts);
     }
     if (implemented.isEmpty()) {
       Notice.print(
@@ -178,29 +138,43 @@ public final class WorkloadDetector {
     return implemented;
   }
 
-  /** Probes each workload once, with a shortened test of the first part that has the workload. */
-  private static List<Probe> probeConcurrently(TestRunner program, List<Part> parts)
-      throws IOException {
-    Map<String, OfficialTest> testsByWorkload = new LinkedHashMap<>();
+  private static Map<Part, Future<Probe>> submitProbes(
+      TestPool pool, TestRunner program, List<Part> parts) {
+    return submit(pool, parts, (test, listener) -> probe(program, test, listener));
+  }
+
+  /** Submits a task for the first part of each workload. The later parts share its result. */
+  private static <T> Map<Part, Future<T>> submit(TestPool pool, List<Part> parts, Task<T> task) {
+    Map<String, Future<T>> byWorkload = new HashMap<>();
+    Map<Part, Future<T>> byPart = new LinkedHashMap<>();
     for (Part part : parts) {
       OfficialTest test = shortened(part.tests().get(0));
-      testsByWorkload.putIfAbsent(test.workload(), test);
+      Future<T> result =
+          byWorkload.computeIfAbsent(
+              test.workload(), unused -> pool.submit(test, listener -> task.run(test, listener)));
+      byPart.put(part, result);
     }
-    try (TestPool pool = new TestPool()) {
-      List<Future<Probe>> futures = new ArrayList<>();
-      for (OfficialTest test : testsByWorkload.values()) {
-        futures.add(pool.submit(test, listener -> probe(program, test, listener)));
+    return byPart;
+  }
+
+  /**
+   * Returns whether the nodes of the first probe have started. That probe starts alone, so if it
+   * fails, each other probe would wait in vain too.
+   */
+  private static boolean awaitStart(Map<Part, Future<Probe>> probes) throws IOException {
+    return probes.isEmpty() || Tasks.await(probes.values().iterator().next()).nodesStarted();
+  }
+
+  /** Returns the parts whose results meet a condition. */
+  private static <T> List<Part> awaitParts(Map<Part, Future<T>> results, Predicate<T> condition)
+      throws IOException {
+    List<Part> parts = new ArrayList<>();
+    for (Map.Entry<Part, Future<T>> result : results.entrySet()) {
+      if (condition.test(Tasks.await(result.getValue()))) {
+        parts.add(result.getKey());
       }
-      List<Probe> probes = new ArrayList<>();
-      for (Future<Probe> future : futures) {
-        probes.add(Tasks.await(future));
-        // The first probe has started alone. If it failed, each other one would wait in vain too.
-        if (!probes.get(0).nodesStarted()) {
-          break;
-        }
-      }
-      return probes;
     }
+    return parts;
   }
 
   private static OfficialTest shortened(OfficialTest test) {
@@ -217,8 +191,6 @@ public final class WorkloadDetector {
       throws IOException {
     List<Pattern> unmatched =
         new ArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
-    AtomicBoolean hasReportedCrash = new AtomicBoolean();
-    Set<String> requestTypes = new HashSet<>();
     Trace replyMatcher =
         new Trace() {
           @Override
@@ -226,20 +198,11 @@ public final class WorkloadDetector {
             if (Packet.isClient(packet.dest())) {
               String reply = packet.body().replace(" ", "");
               unmatched.removeIf(pattern -> pattern.matcher(reply).find());
-              hasReportedCrash.compareAndSet(false, CRASH_REPLY.matcher(reply).find());
-            } else if (Packet.isClient(packet.src())) {
-              TYPE.matcher(packet.body())
-                  .results()
-                  .forEach(type -> requestTypes.add(type.group(1)));
             }
           }
         };
     Run run = program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
     boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
-    boolean crashed =
-        hasReportedCrash.get()
-            || CRASHES.stream().anyMatch(kind -> run.anomalies().stream().anyMatch(kind::matches));
-    return new Probe(
-        test, unmatched.isEmpty(), crashed, complaintOf(run, requestTypes), nodesStarted);
+    return new Probe(unmatched.isEmpty(), nodesStarted);
   }
 }

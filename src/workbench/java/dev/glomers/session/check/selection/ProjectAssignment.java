@@ -73,7 +73,7 @@ final class ProjectAssignment implements Assignment {
     probedNodes.add(program);
     try {
       Reactions reactions = pipeline.probe(program, parts);
-      return new Probe(challengesOf(reactions.answered()), challengesOf(reactions.crashed()));
+      return new Probe(challengesOf(reactions.answered()), challengesOf(reactions.broken()));
     } catch (UserError e) {
       // One broken program must not hide the others.
       notices.accept("cannot tell what %s answers: %s".formatted(program.name(), e.getMessage()));

@@ -1,0 +1,125 @@
+package dev.glomers.session;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Intervention;
+import dev.glomers.simulation.network.Trace;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Tells a program that refuses a challenge from a program whose solution is broken. Either may
+ * exit, throw, reply with an error or stay silent.
+ *
+ * <p>One run sends a request of the challenge. A second run sends a <em>control request</em>, which
+ * has the same fields, but a type that no challenge has. The program refuses the challenge if it
+ * reacts to both requests in the same way.
+ */
+final class RefusalProbe {
+  private static final long SEED = 1;
+  private static final int SHORT_WAIT_SECONDS = 2;
+
+  /** A client waits this long for a reply. */
+  private static final int FULL_WAIT_SECONDS = 5;
+
+  /** A request's type, and its other fields as JSON, each after a comma. */
+  private record Request(String type, String fields) {
+    /** The type keeps its length, so that a long quotation of either request is cut alike. */
+    Request toControl() {
+      return new Request("z".repeat(type.length()), fields);
+    }
+
+    String toJson() {
+      return "{\"type\":\"" + type + "\"" + fields + "}";
+    }
+  }
+
+  /** For the workload of each challenge, a request that no other challenge has. */
+  private static final Map<String, Request> REQUESTS =
+      Map.of(
+          "echo", new Request("echo", ",\"echo\":\"Please echo 1\""),
+          "unique-ids", new Request("generate", ""),
+          "broadcast", new Request("topology", ",\"topology\":{\"n0\":[]}"),
+          "g-counter", new Request("add", ",\"delta\":1"),
+          "kafka", new Request("send", ",\"key\":\"1\",\"msg\":1"),
+          "txn-rw-register", new Request("txn", ",\"txn\":[[\"w\",1,1],[\"r\",1,null]]"));
+
+  private final TestRunner.Factory program;
+  private final OfficialTest test;
+  private final Trace listener;
+
+  /** Creates a probe for the workload and the number of nodes of a test. */
+  RefusalProbe(TestRunner.Factory program, OfficialTest test, Trace listener) {
+    this.program = program;
+    this.test = test;
+    this.listener = listener;
+  }
+
+  /**
+   * Returns whether the program refuses the workload. A program that does not start refuses
+   * nothing, and only the workloads of the challenges can be refused.
+   */
+  boolean isRefused() throws IOException {
+    Request request = REQUESTS.get(test.workload());
+    if (request == null) {
+      return false;
+    }
+    Reaction reaction = send(request, SHORT_WAIT_SECONDS);
+    if (!reaction.hasStarted() || reaction.acknowledges(request.type())) {
+      return false;
+    }
+    // The protocol's own refusal needs no control. A starter's unsolved handlers reply with it.
+    if (reaction.saysNotSupported()) {
+      return true;
+    }
+    Request control = request.toControl();
+    Reaction refusal = send(control, SHORT_WAIT_SECONDS);
+    Pattern types = Pattern.compile(request.type() + "|" + control.type());
+    if (!reaction.wordsWithout(types).equals(refusal.wordsWithout(types))) {
+      // On a busy machine, the short wait may have ended in the middle of a stack trace.
+      reaction = reaction.isComplete() ? reaction : send(request, FULL_WAIT_SECONDS);
+      refusal = refusal.isComplete() ? refusal : send(control, FULL_WAIT_SECONDS);
+    }
+    return reaction.wordsWithout(types).equals(refusal.wordsWithout(types));
+  }
+
+  /** Starts new nodes, and sends the first node a single request. */
+  private Reaction send(Request request, int waitSeconds) throws IOException {
+    OfficialTest idleTest =
+        OfficialTest.of("echo")
+            .nodeCount(test.nodeCount())
+            .rate(0)
+            .timeLimit(waitSeconds)
+            .with(TestOption.HEAL, "none")
+            .build();
+    Sender sender = new Sender(request);
+    Reaction reaction = new Reaction();
+    TestRunner runner = program.runner(simulation -> simulation.directed(sender::connect));
+    reaction.finish(runner.run(idleTest, SEED, Trace.all(listener, reaction, sender)));
+    return reaction;
+  }
+
+  /** Sends a request as soon as the nodes have started. */
+  private static final class Sender implements Trace {
+    private final Request request;
+    private Consumer<Intervention> run = unused -> {};
+
+    Sender(Request request) {
+      this.request = request;
+    }
+
+    void connect(Consumer<Intervention> run) {
+      this.run = run;
+    }
+
+    @Override
+    public void phase(long timeNanos, String name) {
+      if (name.equals(MAIN_PHASE)) {
+        run.accept(new Intervention(timeNanos, "ask", List.of("n0", request.toJson())));
+      }
+    }
+  }
+}
