@@ -173,12 +173,12 @@ class CheckIT extends LauncherFixture {
   @Test
   @Tag("long")
   @Requires({Tool.GO, Tool.NODE})
-  void namedProgramIsProbedButNotRecorded() throws Exception {
+  void namedProgramIsProbedAndRecordedInAnEmptyProject() throws Exception {
     String output =
         outputWithStatus(1, "check", "--go", GoNodes.SOURCE.toString(), "--", "lossy-counter");
 
     assertThat(output).contains("4-g-counter FAILED", "lost-add");
-    assertThat(project.resolve("glomers.properties")).doesNotExist();
+    assertThat(project.resolve("glomers.properties")).content().contains("args=lossy-counter");
   }
 
   @Test

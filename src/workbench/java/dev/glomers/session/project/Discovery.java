@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Guesses the programs of the parts that the user's keys leave open. It has two sources of
  * knowledge: a node's path, which needs no build, and a <em>probe</em>, which is a short run that
- * shows which requests the node answers. A path counts until a probe refutes it. Nothing is known
- * of earlier checks.
+ * shows which requests the node answers. A path counts until a probe refutes it. A node keeps a
+ * challenge of the previous check when it breaks, so that an old copy cannot pass in its place.
  */
 public final class Discovery {
   /** Runs a program to see which challenges it answers. */
@@ -25,19 +25,22 @@ public final class Discovery {
     Probe probe(UserProgram program, List<String> challenges) throws IOException;
   }
 
-  /** The challenges that a program has answered, and the others on which it has crashed. */
-  public record Probe(Set<String> answered, Set<String> crashed) {
+  /** The challenges that a program has answered, and the others that it attempts in vain. */
+  public record Probe(Set<String> answered, Set<String> broken) {
     public static final Probe NOTHING = new Probe(Set.of(), Set.of());
   }
 
   private final ProjectFile usersKeys;
+  private final ProjectFile previousFile;
   private final List<UserProgram> nodes;
   private final Prober prober;
   private final ProgramNames names;
   private final Map<UserProgram, Probe> probes = new HashMap<>();
 
-  Discovery(ProjectFile usersKeys, List<UserProgram> nodes, Prober prober) {
+  Discovery(
+      ProjectFile usersKeys, ProjectFile previousFile, List<UserProgram> nodes, Prober prober) {
     this.usersKeys = usersKeys;
+    this.previousFile = previousFile;
     this.nodes = nodes;
     this.prober = prober;
     names = new ProgramNames(usersKeys.root());
@@ -81,7 +84,7 @@ public final class Discovery {
       // Later parts borrow the program that the user has chosen, unless a path names such a part.
       boolean hasChosen = lessons.stream().map(Lesson::number).anyMatch(usersKeys::assigns);
       names
-          .assign(lessons, candidatesFor(challenge))
+          .assign(lessons, candidatesFor(challenge), node -> hadChallenge(node, challenge))
           .forEach(
               (part, node) -> {
                 boolean mayBorrow = hasChosen && !part.equals(firstPartOf(challenge));
@@ -93,16 +96,36 @@ public final class Discovery {
     return guesses;
   }
 
-  /** Prefers the nodes that are named for a challenge, then those that answer it, then a crash. */
+  /**
+   * Returns the guesses that the next check may build on. A node that has only ever failed a
+   * challenge's probe is left out, because it must give way to a node that answers.
+   */
+  Map<String, UserProgram> lastingGuesses() {
+    Map<String, UserProgram> guesses = guesses();
+    for (Lesson lesson : Course.lessons()) {
+      UserProgram node = guesses.get(lesson.number());
+      String challenge = lesson.challenge();
+      if (node != null && !isNamedFor(node, challenge) && !answersOrKeeps(node, challenge)) {
+        guesses.remove(lesson.number());
+      }
+    }
+    return guesses;
+  }
+
+  /**
+   * Prefers the nodes that are named for a challenge, then those that answer it, then broken ones.
+   */
   private List<UserProgram> candidatesFor(String challenge) {
     List<UserProgram> named = select(node -> isNamedFor(node, challenge));
     if (names.assign(Course.lessonsOf(challenge), named).containsKey(firstPartOf(challenge))) {
       return named;
     }
     return Stream.of(
-            select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node))),
-            select(node -> answers(node, challenge)),
-            select(node -> crashes(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
+            select(
+                node ->
+                    named.contains(node) || (answersOrKeeps(node, challenge) && !isNamed(node))),
+            select(node -> answersOrKeeps(node, challenge)),
+            select(node -> isBrokenFor(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
         .filter(candidates -> !candidates.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -148,15 +171,29 @@ public final class Discovery {
     return probeOf(node).answered().contains(challenge);
   }
 
-  private boolean crashes(UserProgram node, String challenge) {
-    return probeOf(node).crashed().contains(challenge);
+  /** A node keeps its previous challenge, unless it has been rewritten for another challenge. */
+  private boolean answersOrKeeps(UserProgram node, String challenge) {
+    return answers(node, challenge)
+        || (probes.containsKey(node)
+            && hadChallenge(node, challenge)
+            && !answersOnlyOthers(node, challenge));
   }
 
-  /** A crash is no proof that a node solves another challenge. */
+  private boolean hadChallenge(UserProgram node, String challenge) {
+    return Course.lessonsOf(challenge).stream()
+        .flatMap(lesson -> previousFile.settingsOf(lesson.number()).stream())
+        .anyMatch(settings -> settings.starts(node));
+  }
+
+  private boolean isBrokenFor(UserProgram node, String challenge) {
+    return probeOf(node).broken().contains(challenge);
+  }
+
+  /** A broken attempt is no proof that a node solves another challenge. */
   private boolean answersOnlyOthers(UserProgram node, String challenge) {
     return !probeOf(node).answered().isEmpty()
         && !answers(node, challenge)
-        && !crashes(node, challenge);
+        && !isBrokenFor(node, challenge);
   }
 
   private List<UserProgram> select(Predicate<UserProgram> condition) {

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -88,11 +89,19 @@ public record ProgramNames(Path root) {
    * @return the programs by the numbers of their parts. The other parts borrow a program.
    */
   public Map<String, UserProgram> assign(List<Lesson> lessons, List<UserProgram> programs) {
+    return assign(lessons, programs, program -> false);
+  }
+
+  /** Does the same, but prefers the challenge's previous programs where the names do not decide. */
+  Map<String, UserProgram> assign(
+      List<Lesson> lessons, List<UserProgram> programs, Predicate<UserProgram> isPrevious) {
     // A script beside a Go or Rust program is usually a tool, and a longer name a variant.
     Comparator<UserProgram> bestFirst =
         Comparator.comparing((UserProgram program) -> -bestScore(program, lessons))
             .thenComparing(program -> !program.isSource())
-            .thenComparing(program -> wordsOf(nameOf(program)).size());
+            .thenComparing(program -> namesAnyChallenge(program) || !isPrevious.test(program))
+            .thenComparing(program -> wordsOf(nameOf(program)).size())
+            .thenComparing(program -> !isPrevious.test(program));
     Map<String, UserProgram> assigned = new TreeMap<>();
     for (UserProgram program : programs.stream().sorted(bestFirst).toList()) {
       List<UserProgram> series =

@@ -36,10 +36,11 @@ public final class ProgramSearch {
   /** Matches the first line of a script that is not for a shell. */
   private static final Pattern INTERPRETER = Pattern.compile("#!(?!.*\\b(ba|da|k|z|fi)?sh\\b)");
 
-  /** Matches the files of tests, resources and build logic, which are no part of an application. */
+  /** Matches tests, resources, build logic and backups, which are no part of an application. */
   private static final Pattern EXCLUDED_FILE =
       Pattern.compile(
-          "(.*/)?(buildSrc|testdata|src/(test\\w*|\\w+Test\\w*|fixtures|\\w+/resources))/.*");
+          "(.*/)?(buildSrc|testdata|src/(test\\w*|\\w+Test\\w*|fixtures|\\w+/resources))/.*"
+              + "|.*[.](bak|orig)");
 
   private final Path root;
   private final List<Path> files;

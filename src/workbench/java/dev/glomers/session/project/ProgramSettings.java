@@ -167,9 +167,10 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     return describeValues().equals(other.describeValues());
   }
 
-  /** Returns whether these settings start a program that the search has found. */
+  /** Returns whether these settings start a program that was found, or named earlier. */
   boolean starts(UserProgram found) {
     return source().equals(Optional.of(found.path()))
+        || program().equals(Optional.of(found))
         || program().map(own -> own.withArguments(List.of())).equals(Optional.of(found));
   }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,6 +48,9 @@ public final class Project {
   private final ProjectFile usersKeys;
   private final Consumer<String> notices;
 
+  /** Whether the only node is a program that an earlier command line has named. */
+  private final boolean usesNamedProgram;
+
   /** The user's keys, followed by the guesses. */
   private ProjectFile file;
 
@@ -65,13 +69,16 @@ public final class Project {
     usersKeys = found.withoutGuesses();
     file = usersKeys;
     search = ProgramSearch.run(root);
-    discovery = new Discovery(usersKeys, search.nodes(), prober);
+    usesNamedProgram = search.nodes().isEmpty() && found.namedProgram().isPresent();
+    List<UserProgram> nodes =
+        usesNamedProgram ? List.of(found.namedProgram().orElseThrow()) : search.nodes();
+    discovery = new Discovery(usersKeys, found, nodes, prober);
     hasProbed = !isConfigured();
     if (hasProbed) {
       discovery.probeUnnamed();
     }
     updateGuesses();
-    if (file.programs().isEmpty() && search.nodes().isEmpty()) {
+    if (file.programs().isEmpty() && nodes.isEmpty()) {
       saveGuesses();
       if (!search.tools().isEmpty()) {
         notices.accept(String.join("\n", describeUnusedPrograms(askedPart)));
@@ -99,8 +106,7 @@ public final class Project {
   }
 
   private void updateGuesses() {
-    List<String> guesses = new ArrayList<>();
-    discovery.guesses().forEach((part, node) -> guesses.addAll(usersKeys.toLines(part, node)));
+    List<String> guesses = toLines(discovery.guesses());
     List<ProgramSettings> before = file.programs();
     file = usersKeys.with(guesses);
     if (!found.isGenerated() && !guesses.isEmpty() && !file.programs().equals(before)) {
@@ -109,13 +115,28 @@ public final class Project {
     }
   }
 
+  private List<String> toLines(Map<String, UserProgram> guesses) {
+    List<String> lines = new ArrayList<>();
+    guesses.forEach((part, node) -> lines.addAll(usersKeys.toLines(part, node)));
+    return lines;
+  }
+
+  private boolean mayReplaceFile() {
+    return found.isGenerated() && !usesNamedProgram;
+  }
+
+  /** Returns the keys that the project's file has after this check. */
+  private ProjectFile savedKeys() {
+    return mayReplaceFile() ? usersKeys.with(toLines(discovery.lastingGuesses())) : found;
+  }
+
   /** Writes the guesses into the project's file, unless that file is the user's. */
   public void saveGuesses() throws IOException {
-    Set<String> parts = discovery.guesses().keySet();
-    if (found.isGenerated() && (!parts.isEmpty() || ProjectFile.existsIn(file.root()))) {
+    Set<String> parts = discovery.lastingGuesses().keySet();
+    if (mayReplaceFile() && (!parts.isEmpty() || ProjectFile.existsIn(file.root()))) {
       List<String> comments =
           describeUnusedPrograms("").stream().map(line -> "# " + line.strip()).toList();
-      if (file.with(comments).saveAsGuesses() && !parts.isEmpty()) {
+      if (savedKeys().with(comments).saveAsGuesses() && !parts.isEmpty()) {
         notices.accept(
             "found programs for %s, and recorded them in %s, which you may edit"
                 .formatted(String.join(", ", parts), ProjectFile.NAME));
@@ -181,7 +202,7 @@ public final class Project {
 
   /** Returns the line that the user can append to the file to assign a program to a part. */
   public String lineThatSelects(String partNumber, UserProgram program) {
-    return (found.isGenerated() ? file : found).toOverridingLine(partNumber, program);
+    return savedKeys().toOverridingLine(partNumber, program);
   }
 
   /**

@@ -247,8 +247,12 @@ public final class ProjectFile {
 
   /** Returns the lines that assign a program to a part that has no keys. */
   List<String> toLines(String partNumber, UserProgram program) {
+    return toLinesWithPrefix(partNumber + ".", program);
+  }
+
+  private List<String> toLinesWithPrefix(String prefix, UserProgram program) {
     return ProgramSettings.of(root, program).settings().entrySet().stream()
-        .map(entry -> partNumber + "." + entry.getKey() + "=" + escape(entry.getValue().value()))
+        .map(entry -> prefix + entry.getKey() + "=" + escape(entry.getValue().value()))
         .toList();
   }
 
@@ -274,6 +278,19 @@ public final class ProjectFile {
     return lines.isEmpty()
         ? this
         : new ProjectFile(partNames, root, text + "\n" + String.join("\n", lines) + "\n");
+  }
+
+  /** Records a program of the command line as a guess. No other guess has keys without a number. */
+  public static void saveNamedProgram(Path root, UserProgram program) throws IOException {
+    ProjectFile empty = read(root).withoutGuesses();
+    empty.with(empty.toLinesWithPrefix("", program)).saveAsGuesses();
+  }
+
+  /** Returns the program that {@link #saveNamedProgram} has recorded in this file. */
+  Optional<UserProgram> namedProgram() {
+    return isGenerated()
+        ? new ProgramSettings(root, settingsWithPrefix("")).program()
+        : Optional.empty();
   }
 
   /** Writes these guesses unless the file on disk is the user's. Returns whether it changed. */

@@ -214,6 +214,57 @@ class GuessedProgramsTest {
     assertThat(outputOf("all")).contains("2-unique-ids FAILED:");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"SYNTAX", "dies:1", "solves:1 BUG", ""})
+  void programKeepsItsPartWhenItBreaksBesideACopy(String words) throws IOException {
+    machine.writeGoNode("cmd/node", "solves:1");
+    assertPasses("1");
+    machine.writeGoNode("backup", "solves:1");
+    machine.writeGoNode("cmd/node", words);
+
+    assertThat(machine.check("1").exitStatus()).isNotEqualTo(ExitStatus.OK);
+    assertThat(machine.check("1").exitStatus()).as("the next check").isNotEqualTo(ExitStatus.OK);
+  }
+
+  @Test
+  void backupFileIsNoProgramEvenInAFreshClone() throws IOException {
+    machine.writeScript("main.py", "dies:1");
+    machine.writeScript("main.py.bak", "solves:1");
+
+    assertThat(outputOf("1")).contains("1-echo FAILED:");
+  }
+
+  @Test
+  void programThatIsRewrittenForAnotherChallengeLeavesItsPartToACopy() throws IOException {
+    machine.writeScript("main.py", "solves:1");
+    assertPasses("1");
+    machine.writeScript("old.py", "solves:1");
+    machine.writeScript("main.py", "solves:2");
+
+    assertPasses("1");
+  }
+
+  @Test
+  void programThatNeverAnsweredGivesWayToOneThatDoes() throws IOException {
+    machine.writeScript("library.py", "dies:1");
+    assertThat(outputOf("1")).contains("1-echo FAILED:");
+    machine.writeScript("main.py", "solves:1");
+
+    assertPasses("1");
+  }
+
+  @Test
+  void namedProgramIsRememberedUntilTheProjectHasAnother() throws IOException {
+    Path script = machine.write("run.sh", "solves:4 ");
+    machine.check("", UserProgram.ofOptions(null, null, Path.of("sh"), List.of(script.toString())));
+
+    assertThat(outputOf("")).doesNotContain("FAILED");
+    assertPasses("4");
+
+    machine.writeScript("main.py", "solves:4 BUG");
+    assertThat(outputOf("4")).contains("4-g-counter FAILED:");
+  }
+
   @Test
   void offeredLineHasTheNumberOfThePartThatNeedsAProgram() throws IOException {
     machine.writeScript("broadcast.py", "solves:3a");

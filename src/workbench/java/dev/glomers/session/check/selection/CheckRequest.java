@@ -3,19 +3,16 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
-import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * What the command line asks of a check.
@@ -86,38 +83,12 @@ public record CheckRequest(
     return !namesParts && !rerun;
   }
 
-  private boolean coversCourse() {
+  boolean coversCourse() {
     return spec.part().equals(PartSelector.ALL);
   }
 
   boolean goesOnAfterFailure() {
     return namesParts && coversCourse();
-  }
-
-  /**
-   * A named program need not solve the whole course, so a check leaves out the challenges that it
-   * ignores or refuses. The challenges on which it crashes come after those that it answers.
-   */
-  List<Part> partsOfNamedNodes(BuildPipeline pipeline, Consumer<String> notices)
-      throws IOException {
-    UserProgram program = spec.program();
-    if (program == null || !coversCourse()) {
-      return parts;
-    }
-    Reactions reactions = pipeline.probe(program, parts);
-    List<Part> selected = new ArrayList<>(reactions.answered());
-    selected.addAll(reactions.crashed());
-    if (selected.isEmpty()) {
-      selected.add(parts.get(0));
-    }
-    List<String> skipped =
-        parts.stream().filter(part -> !selected.contains(part)).map(Course::numberOf).toList();
-    if (!skipped.isEmpty()) {
-      notices.accept(
-          "%s answers no request of these parts, which are not tested: %s"
-              .formatted(program.name(), String.join(", ", skipped)));
-    }
-    return selected;
   }
 
   public Optional<UserProgram> namedProgram() {
