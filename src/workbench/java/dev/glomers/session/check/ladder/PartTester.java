@@ -1,13 +1,16 @@
 package dev.glomers.session.check.ladder;
 
+import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.session.TestRunner;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Tests built nodes, one part at a time. Several threads may call it at the same time. Each method
@@ -26,8 +29,17 @@ public interface PartTester {
       throws IOException {
     try (Progress progress = Progress.start("looking for programs")) {
       progress.show("sending a request of each challenge");
-      TestRunner runner = (test, seed, trace) -> nodes.run(parts.get(0), test, seed, trace);
-      return WorkloadDetector.reactionsOf(runner, parts);
+      return WorkloadDetector.reactionsOf(
+          adjustment -> runnerOf(nodes, parts.get(0), adjustment), parts);
     }
+  }
+
+  private static TestRunner runnerOf(
+      NodesUnderTest nodes, Part part, UnaryOperator<Simulation> adjustment) {
+    if (nodes instanceof NodesUnderTest.Simulated simulated) {
+      return (test, seed, trace) ->
+          adjustment.apply(simulated.simulation(part, test)).run(seed, trace);
+    }
+    return ((NodesUnderTest.Real) nodes).runner(adjustment, StderrFilter.NONE);
   }
 }

@@ -98,7 +98,7 @@ public final class Check {
       }
       ProgramSettings named = request.namedSettings(directory);
       return new Check(request, directory, pipeline, part -> Optional.of(named), tester, listener)
-          .checkParts(request.partsOfNamedNodes(pipeline, listener::notice));
+          .checkParts(NamedProgram.prepare(request, directory, pipeline, listener::notice));
     }
   }
 
