@@ -7,8 +7,6 @@
 #       native         adds Glomers as a native executable
 #       glomers        adds Glomers as a jar; the last stage, and so the default of docker build
 FROM eclipse-temurin:25-jdk-noble AS jdk
-FROM golang:1.26 AS go
-FROM node:26-slim AS nodejs
 
 # The base is Debian, because dev needs browsers, which Ubuntu has only as snaps.
 FROM debian:trixie-slim AS base
@@ -32,13 +30,13 @@ EXPOSE 8080
 FROM base AS maelstrom
 # A published port does not reach the container's loopback address.
 ENV HOME=/home/dev GLOMERS_HOST=0.0.0.0
-COPY --chmod=755 docker/as-owner /usr/local/bin/
+COPY docker/as-owner /usr/local/bin/
 # docker compose exec skips the entry point, so Bash, Maven, glomers and maelstrom each switch to
 # the owner of the source. All users share one home, and a login shell keeps the image's PATH.
 RUN mkdir /home/dev \
   && sed -i 's|^ *PATH=.*|  :|' /etc/profile \
-  && sed -i '1i [ "$(id -u)" = "$(stat -c %u /opt/glomers)" ] || exec as-owner bash' /etc/bash.bashrc \
-  && echo '[ "$(id -u)" = "$(stat -c %u /opt/glomers)" ] || exec as-owner "$0" "$@"' >/etc/mavenrc \
+  && sed -i '1i [ "$(id -u)" != 0 ] || [ "$(stat -c %u /opt/glomers)" = 0 ] || exec as-owner bash' /etc/bash.bashrc \
+  && echo '[ "$(id -u)" != 0 ] || [ "$(stat -c %u /opt/glomers)" = 0 ] || exec as-owner "$0" "$@"' >/etc/mavenrc \
   && for program in /bin/bash /opt/glomers/target/glomers /opt/maelstrom/maelstrom; do \
     printf '#!/bin/sh\nexec as-owner %s "$@"\n' "$program" >"/usr/local/bin/${program##*/}"; \
   done \
@@ -46,6 +44,10 @@ RUN mkdir /home/dev \
 WORKDIR /opt/glomers
 ENTRYPOINT ["as-owner"]
 CMD ["sleep", "infinity"]
+
+# Without buildx, Docker builds every stage above its target, so these two come after maelstrom.
+FROM golang:1.26 AS go
+FROM node:26-slim AS nodejs
 
 FROM maelstrom AS dev
 # hadolint ignore=DL3008
@@ -86,7 +88,8 @@ FROM quay.io/quarkus/ubi9-quarkus-mandrel-builder-image:jdk-25 AS build-native
 COPY --chown=quarkus:quarkus . /opt/glomers/
 USER quarkus
 WORKDIR /opt/glomers
-RUN --mount=type=cache,target=/home/quarkus/.m2,uid=1001 ./mvnw -q package -Dnative -Dquickly
+RUN --mount=type=cache,target=/home/quarkus/.m2,uid=1001 ./mvnw -q package -Dnative -Dquickly \
+  && chmod -R a+rX config target
 
 FROM runtime AS native
 COPY --from=build-native /opt/glomers/config /opt/glomers/config
@@ -101,7 +104,8 @@ FROM jdk AS build
 WORKDIR /opt/glomers
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 ./mvnw -q package -Dquickly \
-  && rm target/quarkus-app/glomers.jsa
+  && rm target/quarkus-app/glomers.jsa \
+  && chmod -R a+rX config target
 
 FROM runtime AS glomers
 COPY --from=build /opt/glomers/config /opt/glomers/config

@@ -5,7 +5,7 @@
 #   docker compose up serve
 #   docker compose up -d --build dev
 #   docker compose exec dev bash
-#   docker compose down dev
+#   docker compose --profile '*' down
 #
 # maelstrom, serve and dev all publish port 8080, so stop one before you start another. From the top
 # of the repository, write docker compose -f docker/compose.yaml.
@@ -22,7 +22,8 @@ services:
       target: maelstrom
     init: true
     volumes:
-      - ..:/opt/glomers
+      # With :z, SELinux lets the container use the source.
+      - ..:/opt/glomers:z
       - home:/home/dev
     ports:
       - 127.0.0.1:8080:8080

@@ -10,6 +10,7 @@ import dev.glomers.manual.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -107,7 +108,7 @@ class DockerFilesTest {
   void maelstromMountsTheSourceAndKeepsItsHomeInAVolume() {
     assertThat(services.at("/maelstrom/volumes"))
         .map(JsonNode::asText)
-        .containsExactly("..:/opt/glomers", "home:/home/dev");
+        .containsExactly("..:/opt/glomers:z", "home:/home/dev");
     assertThat(dockerfile)
         .containsSubsequence(
             "AS maelstrom", "ENV HOME=/home/dev", "WORKDIR /opt/glomers", "AS dev");
@@ -124,6 +125,49 @@ class DockerFilesTest {
 
     assertThat("root:x:0:0:root:/root:/bin/bash".replaceFirst(sed.group(1), sed.group(2)))
         .isEqualTo("root:x:0:0:root:/:/bin/bash");
+  }
+
+  /** The classic builder runs every stage before its target, and lacks BuildKit's options. */
+  @Test
+  void imageOfTheReadmeNeedsNeitherBuildKitNorOtherImages() {
+    int end = dockerfile.indexOf("\nFROM", dockerfile.indexOf("AS maelstrom"));
+
+    assertThat(stages()).startsWith("jdk", "base", "maelstrom");
+    assertThat(dockerfile.substring(0, end)).doesNotContain("--chmod", "--mount", "--link");
+  }
+
+  @Test
+  void builtImagesAreReadableWhateverTheUmaskOfTheClone() {
+    String chmod = "chmod -R a+rX config target";
+
+    assertThat(dockerfile).containsSubsequence("AS build-native", chmod, "AS build\n", chmod);
+  }
+
+  /** If a start-up file and as-owner disagreed, they would call each other without end. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1000, true",
+    "0, 0, false",
+    "1000, 1000, false",
+    "501, 0, false",
+    "501, 1000, false"
+  })
+  void onlyRootSwitchesToAnotherOwner(int caller, int owner, boolean switches) throws Exception {
+    String stubs =
+        "id() { echo %d; }; stat() { echo %d; }; getent() { :; }; find() { :; }\n"
+            .formatted(caller, owner);
+    List<String> scripts = new ArrayList<>(List.of(Files.readString(Path.of("docker/as-owner"))));
+    Pattern.compile("\\[ .* exec as-owner")
+        .matcher(dockerfile)
+        .results()
+        .forEach(line -> scripts.add(line.group()));
+
+    assertThat(scripts).hasSize(3);
+    for (String script : scripts) {
+      String harmless = stubs + script.replaceAll("exec (setpriv|as-owner).*", "exit 7");
+      Process shell = new ProcessBuilder("sh", "-c", harmless, "sh", "true").start();
+      assertThat(shell.waitFor()).as(script).isEqualTo(switches ? 7 : 0);
+    }
   }
 
   private List<String> stages() {
