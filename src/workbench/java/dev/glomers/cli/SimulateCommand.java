@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Run a part's official test in the simulator.",
       "Nodes, clients and network all run on a virtual clock, and a seed determines the whole"
-          + " run. The nodes are this project's Java solutions, or your own with --go,"
+          + " run. The nodes are the beans of your Quarkus project, Glomers' own solutions,"
+          + " or the program that you name with --go,"
           + " --cargo or --bin."
           + " Options that Maelstrom also has mean the same here. For"
           + " broadcast and g-set, the reported latency is the time that a value takes to reach"

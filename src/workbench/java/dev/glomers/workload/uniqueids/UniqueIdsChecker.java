@@ -47,7 +47,7 @@ public final class UniqueIdsChecker implements Checker {
               new Advice(
                   Source.statement("2"),
                   "Build an ID from the node's name and a counter, or from 64 random bits or more.",
-                  "No run of this check had a duplicate."))
+                  "Only a duplicate breaks the rule."))
           .declare();
 
   @Override

@@ -161,7 +161,9 @@ final class TrialRunner implements AutoCloseable {
    * @throws UserError if the run allows no verdict
    */
   Outcome run(Trial trial, Trace listener) throws IOException {
-    // Real processes get too few runs to show by chance what a search finds in the simulator.
+    // Real processes get too few runs to show by chance what a search finds in the simulator, such
+    // as
+    // the commit of a lower Kafka offset, which Maelstrom's clients send only in a race.
     Outcome outcome =
         run(
             trial,
