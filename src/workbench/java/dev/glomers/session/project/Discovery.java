@@ -171,12 +171,12 @@ public final class Discovery {
     return probeOf(node).answered().contains(challenge);
   }
 
-  /** A node keeps its previous challenge, unless it has been rewritten for another challenge. */
+  /** A node keeps its previous challenge, unless it now attempts only other challenges. */
   private boolean answersOrKeeps(UserProgram node, String challenge) {
     return answers(node, challenge)
         || (probes.containsKey(node)
             && hadChallenge(node, challenge)
-            && !answersOnlyOthers(node, challenge));
+            && (isBrokenFor(node, challenge) || probeOf(node).equals(Probe.NOTHING)));
   }
 
   private boolean hadChallenge(UserProgram node, String challenge) {

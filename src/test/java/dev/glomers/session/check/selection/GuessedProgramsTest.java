@@ -245,6 +245,15 @@ class GuessedProgramsTest {
   }
 
   @Test
+  void programThatIsRewrittenWithACrashFailsItsNewChallenge() throws IOException {
+    machine.writeGoNode("node", "solves:1");
+    assertPasses("1");
+    machine.writeGoNode("node", "dies:2");
+
+    assertThat(outputOf("")).contains("2-unique-ids FAILED:").doesNotContain("1-echo FAILED");
+  }
+
+  @Test
   void programThatNeverAnsweredGivesWayToOneThatDoes() throws IOException {
     machine.writeScript("library.py", "dies:1");
     assertThat(outputOf("1")).contains("1-echo FAILED:");
