@@ -280,14 +280,17 @@ public final class ProjectFile {
         : new ProjectFile(partNames, root, text + "\n" + String.join("\n", lines) + "\n");
   }
 
-  /** Records a program of the command line as a guess. No other guess has keys without a number. */
-  public static void saveNamedProgram(Path root, UserProgram program) throws IOException {
+  /**
+   * Records a program of the command line as a guess, and returns whether the file changed. No
+   * other guess has keys without a number.
+   */
+  public static boolean saveNamedProgram(Path root, UserProgram program) throws IOException {
     ProjectFile empty = read(root).withoutGuesses();
-    empty.with(empty.toLinesWithPrefix("", program)).saveAsGuesses();
+    return empty.with(empty.toLinesWithPrefix("", program)).saveAsGuesses();
   }
 
   /** Returns the program that {@link #saveNamedProgram} has recorded in this file. */
-  Optional<UserProgram> namedProgram() {
+  public Optional<UserProgram> namedProgram() {
     return isGenerated()
         ? new ProgramSettings(root, settingsWithPrefix("")).program()
         : Optional.empty();

@@ -275,6 +275,18 @@ class GuessedProgramsTest {
   }
 
   @Test
+  void programThatWasNamedLastIsRemembered() throws IOException {
+    Path first = machine.write("first.sh", "solves:4 ");
+    Path second = machine.write("second.sh", "solves:4 BUG");
+    for (Path script : List.of(first, second)) {
+      List<String> arguments = List.of(script.toString());
+      machine.check("", UserProgram.ofOptions(null, null, Path.of("sh"), arguments));
+    }
+
+    assertThat(outputOf("4")).contains("4-g-counter FAILED:");
+  }
+
+  @Test
   void offeredLineHasTheNumberOfThePartThatNeedsAProgram() throws IOException {
     machine.writeScript("broadcast.py", "solves:3a");
     machine.write("tally.js", "#!/usr/bin/env node\n// solves:4 ").toFile().setExecutable(true);

@@ -53,13 +53,8 @@ final class NamedProgram {
 
   private static void recordIfOnlyProgram(
       UserProgram program, Path directory, Consumer<String> notices) {
-    if (ProjectFile.existsIn(ProjectFile.findRoot(directory))
-        || BeanProject.find(directory).isPresent()) {
-      return;
-    }
     try {
-      if (ProgramSearch.run(directory).nodes().isEmpty()) {
-        ProjectFile.saveNamedProgram(directory, program);
+      if (!hasOwnPrograms(directory) && ProjectFile.saveNamedProgram(directory, program)) {
         notices.accept(
             "recorded %s in %s, so you need not name it again"
                 .formatted(program.name(), ProjectFile.NAME));
@@ -67,5 +62,15 @@ final class NamedProgram {
     } catch (IOException | UserError noProject) {
       // The directory is read-only, or too large for a project. This check needs no record.
     }
+  }
+
+  /** A program that was only named earlier does not count, so that the next one replaces it. */
+  private static boolean hasOwnPrograms(Path directory) throws IOException {
+    boolean hasOwnFile =
+        ProjectFile.existsIn(ProjectFile.findRoot(directory))
+            && ProjectFile.read(directory).namedProgram().isEmpty();
+    return hasOwnFile
+        || BeanProject.find(directory).isPresent()
+        || !ProgramSearch.run(directory).nodes().isEmpty();
   }
 }
