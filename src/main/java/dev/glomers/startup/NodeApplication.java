@@ -44,6 +44,9 @@ public class NodeApplication implements QuarkusApplication {
 
   @Override
   public int run(String... args) {
+    if (ProcessConfig.hasNoCommand()) {
+      return Workbench.load().printHelp();
+    }
     if (!StartMode.current().isPackaged()) {
       // Dev mode and tests replace the standard streams. A test cannot write to the new System.in,
       // so its node gets an empty input, and exits once it has created its beans.

@@ -88,6 +88,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /** The mappings that {@link #configBuilder} has left out of the configuration. */
   private static volatile OmittedMappings omittedMappings = OmittedMappings.NONE;
 
+  private static volatile boolean hasNoCommand;
+
   /**
    * Selects the sources that {@link #configBuilder} will add: those of a node's part, or for a
    * command those that all parts share.
@@ -107,8 +109,25 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     } else {
       // In dev mode and in tests the active profiles depend on Quarkus's launch mode, which is
       // known only once Quarkus is starting.
-      SELECTED.set(sources);
+      hasNoCommand = false;
+      SELECTED.set(
+          () -> {
+            try {
+              return sources.get();
+            } catch (StartOptions.NoCommandException e) {
+              hasNoCommand = true;
+              return parts.sourcesOf(null);
+            }
+          });
     }
+  }
+
+  /**
+   * Returns whether Quarkus has started although nothing selects a command or a node. This happens
+   * only in dev mode and in tests, because a packaged start finds out in {@link #select}.
+   */
+  static boolean hasNoCommand() {
+    return hasNoCommand;
   }
 
   private static List<ConfigSource> readAndCheckSourcesOfNode(

@@ -26,4 +26,7 @@ public interface Workbench {
    * @param exit receives the exit status, and the failure or null
    */
   void run(String[] arguments, BiConsumer<Integer, @Nullable Throwable> exit);
+
+  /** Prints the help when Quarkus is already running, and returns the exit status. */
+  int printHelp();
 }

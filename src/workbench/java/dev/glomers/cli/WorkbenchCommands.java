@@ -27,4 +27,9 @@ public final class WorkbenchCommands implements Workbench {
       Quarkus.run(CommandApplication.class, exit, arguments);
     }
   }
+
+  @Override
+  public int printHelp() {
+    return new CommandApplication().run("--help");
+  }
 }
