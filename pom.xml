@@ -22,14 +22,15 @@
     <jmh.version>1.37</jmh.version>
     <commonmark.version>0.33.0</commonmark.version>
 
-    <!-- The quick suite ends before the optimizing compiler would pay off; see contributing.md -->
+    <!-- The quick suite ends before the optimizing compiler would pay off -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jit>
     <!-- The tests expect messages in English, and a stack in every exception -->
-    <argLine>${test.jit} -XX:-OmitStackTraceInFastThrow --add-opens=java.base/java.util.concurrent=ALL-UNNAMED -Duser.language=en -Duser.country=US -Djqwik.database=target/jqwik-database -Djqwik.reporting.onlyfailures=true -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
+    <argLine>${test.jit} -XX:-OmitStackTraceInFastThrow --add-opens=java.base/java.util.concurrent=ALL-UNNAMED -Dfile.encoding=UTF-8 -Duser.language=en -Duser.country=US -Djqwik.database=target/jqwik-database -Djqwik.reporting.onlyfailures=true -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
 
     <!-- The quick suite leaves out the tests with this tag, runs one seed of each search, and tries
          few examples of each property. The profile long changes all three. -->
-    <excludedGroups>long</excludedGroups>
+    <excluded-tag>long</excluded-tag>
+    <excludedGroups>${excluded-tag}</excludedGroups>
     <suite.long>false</suite.long>
     <property.tries>10</property.tries>
 
@@ -37,10 +38,6 @@
          skips the tests that simulate most, as well as the integration tests. -->
     <quarkus.test.exclude-tags>long,slow</quarkus.test.exclude-tags>
     <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
-
-    <!-- Quarkus builds the application for each test class that it finds, even if a tag excludes
-         the class. The quick suite therefore names the classes that it runs. -->
-    <quarkus-test.classes>ApplicationQuarkusTest,SameAsArcQuarkusTest,UniqueIdsQuarkusTest</quarkus-test.classes>
 
     <!-- The profile selected-tests changes these. Many tests provoke the application's warnings on
          purpose, so their output goes to the reports in target. -->
@@ -154,44 +151,11 @@
       <resource>
         <directory>src/workbench/resources</directory>
       </resource>
-      <resource>
-        <directory>src/main/launcher</directory>
-        <targetPath>dev/glomers/launcher</targetPath>
-      </resource>
-      <resource>
-        <!-- The launcher needs these for the run that builds the class data archive -->
-        <directory>config</directory>
-        <includes>
-          <include>application.properties</include>
-          <include>application-3d-broadcast.properties</include>
-        </includes>
-        <targetPath>dev/glomers/launcher/config</targetPath>
-      </resource>
-      <resource>
-        <!-- A separate project inherits the official tests and the tuning of the textbook solutions -->
-        <directory>config</directory>
-        <includes>
-          <include>application.properties</include>
-          <include>application-?-*.properties</include>
-          <include>application-??-*.properties</include>
-        </includes>
-        <targetPath>dev/glomers/parts</targetPath>
-      </resource>
-      <resource>
-        <!-- glomers check prints the tasks and hints of the course -->
-        <directory>src/docs</directory>
-        <includes>
-          <include>course.md</include>
-          <include>course/*.md</include>
-        </includes>
-        <targetPath>dev/glomers/docs</targetPath>
-      </resource>
     </resources>
 
     <plugins>
       <plugin>
-        <!-- glomers init gives the starters this project's Maven wrapper. If its directory were an
-             ordinary resource, dev mode would copy the whole project into target, without end. -->
+        <!-- These are not ordinary resources, because dev mode ignores includes and targetPath -->
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.4.0</version>
         <executions>
@@ -201,14 +165,35 @@
               <goal>copy-resources</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.outputDirectory}/dev/glomers/starters/maven-wrapper</outputDirectory>
+              <outputDirectory>${project.build.outputDirectory}/dev/glomers</outputDirectory>
               <resources>
                 <resource>
+                  <directory>src/main/launcher</directory>
+                  <targetPath>launcher</targetPath>
+                </resource>
+                <resource>
+                  <!-- The launcher needs these for the run that builds the class data archive -->
+                  <directory>config</directory>
+                  <includes>application.properties,application-3d-broadcast.properties</includes>
+                  <targetPath>launcher/config</targetPath>
+                </resource>
+                <resource>
+                  <!-- A separate project inherits the official tests and the tuning of the textbook solutions -->
+                  <directory>config</directory>
+                  <includes>application.properties,application-?-*.properties,application-??-*.properties</includes>
+                  <targetPath>parts</targetPath>
+                </resource>
+                <resource>
+                  <!-- glomers check prints the tasks and hints of the course -->
+                  <directory>src/docs</directory>
+                  <includes>course.md,course/*.md</includes>
+                  <targetPath>docs</targetPath>
+                </resource>
+                <resource>
+                  <!-- glomers init gives the starters this project's Maven wrapper -->
                   <directory>${project.basedir}</directory>
-                  <includes>
-                    <include>mvnw</include>
-                    <include>.mvn/wrapper/maven-wrapper.properties</include>
-                  </includes>
+                  <includes>mvnw,.mvn/wrapper/maven-wrapper.properties</includes>
+                  <targetPath>starters/maven-wrapper</targetPath>
                 </resource>
               </resources>
             </configuration>
@@ -277,6 +262,18 @@
             <!-- Only a learner's project has to tell whether its build is current -->
             <id>record-inputs</id>
             <phase>none</phase>
+          </execution>
+          <execution>
+            <id>list-quarkus-tests</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/build/list-quarkus-tests.xml"/>
+              </target>
+            </configuration>
           </execution>
           <execution>
             <id>package</id>
@@ -349,6 +346,19 @@
         <version>3.9.0</version>
         <executions>
           <execution>
+            <!-- Failsafe excludes the tag only if it.test is unset, and so stays unexpanded here -->
+            <id>selected-its</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>it.excluded-tag</name>
+              <value>${excluded-tag}:${it.test}</value>
+              <regex>(.*):\$\{it.test}|.+</regex>
+              <replacement>$1</replacement>
+            </configuration>
+          </execution>
+          <execution>
             <id>workbench</id>
             <goals>
               <goal>add-source</goal>
@@ -375,18 +385,19 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Reports adapt to the terminal's height, so tests must not inherit it -->
-          <excludedEnvironmentVariables>LINES</excludedEnvironmentVariables>
+          <!-- Tests must inherit neither the terminal's height nor an ASCII locale -->
+          <excludedEnvironmentVariables>LINES,LC_ALL,LC_CTYPE</excludedEnvironmentVariables>
+          <environmentVariables>
+            <LANG>C.UTF-8</LANG>
+          </environmentVariables>
         </configuration>
         <executions>
           <execution>
             <!-- Test classes run in parallel, with one thread for each core -->
             <id>default-test</id>
             <configuration>
-              <excludes>
-                <exclude>**/*QuarkusTest.java</exclude>
-                <exclude>**/*$*</exclude>
-              </excludes>
+              <excludes>**/*$*</excludes>
+              <excludesFile>target/quarkus-tests/all</excludesFile>
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
                 <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
@@ -401,9 +412,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>${quarkus-test.classes}</include>
-              </includes>
+              <includesFile>target/quarkus-tests/to-run</includesFile>
             </configuration>
           </execution>
         </executions>
@@ -414,7 +423,11 @@
         <version>${surefire.version}</version>
         <configuration>
           <forkCount>2</forkCount>
-          <excludedEnvironmentVariables>LINES</excludedEnvironmentVariables>
+          <excludedGroups>${it.excluded-tag}</excludedGroups>
+          <excludedEnvironmentVariables>LINES,LC_ALL,LC_CTYPE</excludedEnvironmentVariables>
+          <environmentVariables>
+            <LANG>C.UTF-8</LANG>
+          </environmentVariables>
           <!-- The longest class, QuarkusProjectIT, must start early, or one fork would idle at the end -->
           <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
@@ -469,43 +482,12 @@
     <profile>
       <id>long</id>
       <properties>
-        <excludedGroups/>
+        <excluded-tag/>
         <suite.long>true</suite.long>
         <property.tries>100</property.tries>
-        <quarkus-test.classes>**/*QuarkusTest.java</quarkus-test.classes>
         <!-- As in the launcher, the optimizing compiler inlines little, so that it takes less time -->
         <test.jit>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:+UseParallelGC</test.jit>
       </properties>
-    </profile>
-
-    <!-- Without a locale, as in a bare container, the tests could use only ASCII in files and paths -->
-    <profile>
-      <id>no-locale</id>
-      <activation>
-        <property>
-          <name>!env.LANG</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <environmentVariables>
-                <LANG>C.UTF-8</LANG>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <environmentVariables>
-                <LANG>C.UTF-8</LANG>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <!-- -Plong -Dexhaustive runs all seeds and all cases of each matrix. The class Suite reads the
@@ -619,7 +601,7 @@
     </profile>
 
     <!-- -Dtest overrides the patterns of both executions of Surefire. Only the first one runs
-         then, with the settings that tests which start Quarkus need. -->
+         then, with all tags, and with the settings that Quarkus needs. -->
     <profile>
       <id>selected-tests</id>
       <activation>
@@ -628,6 +610,7 @@
         </property>
       </activation>
       <properties>
+        <excludedGroups/>
         <quarkus-test.phase>none</quarkus-test.phase>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.parallel>false</test.parallel>

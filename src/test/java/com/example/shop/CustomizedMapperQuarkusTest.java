@@ -14,9 +14,11 @@ import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Singleton;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests an application that customizes Quarkus's mapper. */
+@Tag("long")
 @QuarkusTest
 @TestProfile(CustomizedMapperQuarkusTest.WithCustomizer.class)
 class CustomizedMapperQuarkusTest {

@@ -19,12 +19,14 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Starts Quarkus with the profile of a part. The nested beans require properties that are not set,
  * as the challenges of other parts may, so the start alone shows that they do not stop Quarkus.
  */
+@Tag("long")
 @QuarkusTest
 @TestProfile(PartProfileQuarkusTest.Part3d.class)
 class PartProfileQuarkusTest {
