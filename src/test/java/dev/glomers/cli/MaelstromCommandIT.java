@@ -59,7 +59,7 @@ class MaelstromCommandIT {
     assertThat(result.out().lines())
         .satisfiesExactly(
             header -> assertThat(header).contains("part", "verdict", "msgs/op"),
-            row -> assertThat(row).startsWith("1-echo").contains("valid", "0.98"));
+            row -> assertThat(row).startsWith("1-echo").contains(" valid", "0.98"));
     assertThat(result.status()).isZero();
   }
 
@@ -104,7 +104,7 @@ class MaelstromCommandIT {
     prepareValidResults(0.98, 10, 10);
     Result result = glomers("maelstrom", "2");
     assertThat(calls()).hasSize(3);
-    assertThat(result.out()).contains("valid, partitions had no effect");
+    assertThat(result.out()).contains(" valid, partitions had no effect");
     assertThat(result.status()).isZero();
   }
 

@@ -236,7 +236,7 @@ class MergeCommandTest {
   @Test
   void duplicateSeedCountsOnce() throws IOException {
     merge(linesOfTwoShards(4, 1, 2, 3, 2, 4));
-    assertThat(output.toString(UTF_8)).contains("valid (4 seeds)").doesNotContain("missing");
+    assertThat(output.toString(UTF_8)).contains(" valid (4 seeds)").doesNotContain("missing");
   }
 
   /**

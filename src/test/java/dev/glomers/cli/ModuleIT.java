@@ -98,7 +98,9 @@ class ModuleIT extends LauncherFixture {
 
   private Result interruptSweep(Consumer<Process> action) throws Exception {
     return interrupt(
-        "simulate 1 --seeds 1000000 --json", seed -> assertThat(seed).contains("valid"), action);
+        "simulate 1 --seeds 1000000 --json",
+        seed -> assertThat(seed).contains("\"valid\":true"),
+        action);
   }
 
   /**

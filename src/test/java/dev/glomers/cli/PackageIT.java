@@ -61,7 +61,7 @@ class PackageIT {
   @Test
   void distributionSimulatesAPartAndWritesItsReport() throws Exception {
     assertThat(shell.output(GLOMERS, "simulate", "1", "--time-limit", "1", "--report", "r.html"))
-        .contains("1-echo", "valid");
+        .containsPattern("1-echo +valid");
     assertThat(workDirectory.resolve("r.html")).isNotEmptyFile();
   }
 

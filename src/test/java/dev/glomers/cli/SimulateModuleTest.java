@@ -60,7 +60,7 @@ class SimulateModuleTest extends ModuleFixture {
   @Tag("long")
   void correctNodePassesSwarmTesting() throws IOException {
     assertThat(outputWithStatus(0, simulate("counter", COUNTER + " --swarm --seeds 2")))
-        .contains("valid (2 seeds)");
+        .contains(" valid (2 seeds)");
   }
 
   @Test
@@ -176,6 +176,6 @@ class SimulateModuleTest extends ModuleFixture {
             GoNodes.plainModuleFile(),
             "--",
             "pid-ids");
-    assertThat(outputWithStatus(0, result)).contains("valid");
+    assertThat(outputWithStatus(0, result)).contains(" valid");
   }
 }

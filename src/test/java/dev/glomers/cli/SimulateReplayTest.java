@@ -74,7 +74,7 @@ class SimulateReplayTest {
       for (Path file : files) {
         LaunchResult result = launcher.launch("simulate", "--replay", file.toString());
         assertThat(result.exitCode()).as(file.toString()).isZero();
-        assertThat(result.getOutput()).contains("valid");
+        assertThat(result.getOutput()).contains(" valid");
         assertThat(result.getErrorOutput()).contains("the saved anomaly is gone");
       }
     }

@@ -30,7 +30,7 @@ class SimulateSweepTest {
   @Test
   @Launch({"simulate", "3c", "--swarm", "--until-marked", "--seeds", "200"})
   void untilMarkedStopsOnceEveryCoveragePointIsReached(LaunchResult result) {
-    assertThat(result.getOutput()).contains("valid").doesNotContain("never reached");
+    assertThat(result.getOutput()).contains(" valid").doesNotContain("never reached");
     assertThat(result.getErrorStream()).last().asString().contains("was reached");
   }
 

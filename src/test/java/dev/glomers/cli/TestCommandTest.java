@@ -117,7 +117,7 @@ class TestCommandTest {
   void maelstromsSshAndLoggingOptionsAreIgnored(QuarkusMainLauncher launcher) {
     LaunchResult result =
         testEchoNode(launcher, "--no-ssh --username me --logging-json --rate 0 --time-limit 1");
-    assertThat(result.getOutput()).contains("valid");
+    assertThat(result.getOutput()).contains(" valid");
     assertThat(result.exitCode()).isZero();
   }
 
@@ -176,7 +176,7 @@ class TestCommandTest {
     LaunchResult result =
         testEchoNode(
             launcher, "--test-count 2 --log-net-send --log-net-recv --rate 3 --time-limit 1");
-    assertThat(result.getOutput()).contains("valid (2 seeds)");
+    assertThat(result.getOutput()).contains(" valid (2 seeds)");
     assertThat(result.getErrorOutput())
         .contains("\"event\":\"sent\"", "echo_ok", "\"event\":\"delivered\"");
   }
