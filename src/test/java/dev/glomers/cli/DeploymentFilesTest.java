@@ -33,6 +33,7 @@ class DeploymentFilesTest {
     Parts parts = Parts.find();
     assertThat(job.at("/strategy/matrix/part"))
         .map(part -> parts.resolveName(part.asText()).orElseThrow())
+        .as("the list 'part' in .github/workflows/%s must name every part", file)
         .containsExactlyInAnyOrderElementsOf(parts.names());
     assertThat(commands(job)).contains(command.formatted("${{ matrix.part }}"));
   }

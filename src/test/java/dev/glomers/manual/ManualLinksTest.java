@@ -70,26 +70,33 @@ class ManualLinksTest {
   }
 
   @Test
-  void readmeQuotesTheConfigurationAsItIs() {
-    assertThat(README.codeBlocks())
-        .filteredOn(block -> block.quotedFile().isPresent())
-        .isNotEmpty()
-        .allSatisfy(
-            block ->
-                assertThat(Files.readAllLines(Path.of(block.quotedFile().orElseThrow())))
-                    .containsAll(block.text().lines().toList()));
+  void readmeQuotesTheConfigurationAsItIs() throws IOException {
+    List<CodeBlock> quotations =
+        README.codeBlocks().stream().filter(block -> block.quotedFile().isPresent()).toList();
+
+    assertThat(quotations).isNotEmpty();
+    for (CodeBlock quotation : quotations) {
+      Path file = Path.of(quotation.quotedFile().orElseThrow());
+      List<String> lines = Files.readAllLines(file);
+      assertThat(quotation.text().lines().filter(line -> !lines.contains(line)))
+          .as("README.md quotes outdated lines; copy the current ones from %s", file)
+          .isEmpty();
+    }
   }
 
   @Test
   void readmeQuotesTheMessageCountsOfTheGeneratedResults() throws IOException {
     String readme = Files.readString(README.file());
-    Pattern resultRow = Pattern.compile("(?m)^\\| (\\d[a-e]?)-[^|]+(\\|[^|]+\\|[^|]+\\|)");
+    Pattern resultRow = Pattern.compile("(?m)^\\| ([1-6][a-e]?)-[^|]+(\\|[^|]+\\|[^|]+\\|)");
 
     assertThat(resultRow.matcher(GeneratedSection.readPage("results.md")).results())
         .isNotEmpty()
         .allSatisfy(
             row ->
                 assertThat(readme)
+                    .withFailMessage(
+                        "Copy %s from src/docs/results.md to the row of %s in README.md.",
+                        row.group(2), row.group(1))
                     .containsPattern("\\| " + row.group(1) + ": .*" + Pattern.quote(row.group(2))));
   }
 

@@ -1,11 +1,13 @@
 package dev.glomers.output.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.Suite;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.course.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,14 +82,23 @@ class GuidesTest {
     JsonNode suggestion = guide.suggestion();
     String promise = suggestion.get("action").asText() + " " + suggestion.get("outcome").asText();
     Consumer<WatchedRun> check = PromisedOutcomes.checkOf(promise);
-    check.accept(guide.runWith(suggestion.get("parameters").asText()));
+    WatchedRun run = guide.runWith(suggestion.get("parameters").asText());
+    assertThatCode(() -> check.accept(run))
+        .as(
+            "'%s' If you have changed the tuning, add the former value to the setting of %s in %s",
+            promise, guide.part(), FILE)
+        .doesNotThrowAnyException();
   }
 
   @Test
-  void everyPartDescribesTheSolutionsThatItHas() throws IOException {
+  void everyGuideDescribesTheSolutionsThatItsPartHas() throws IOException {
     JsonNode file = readFile();
+    // Only the parts of the course need a guide. The page lists any other part by its name.
     assertThat(file.get("parts").findValuesAsText("part"))
-        .containsExactlyInAnyOrderElementsOf(PARTS.names());
+        .doesNotHaveDuplicates()
+        .isSubsetOf(PARTS.names())
+        .containsAll(
+            Course.lessons().stream().map(lesson -> PARTS.get(lesson.number()).name()).toList());
     for (JsonNode guide : file.get("parts")) {
       Part part = PARTS.get(guide.get("part").asText());
       assertThat(guide.at("/solutions/tuned/summary").asText()).as(part.name()).isNotEmpty();

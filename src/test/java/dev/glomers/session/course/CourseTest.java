@@ -17,11 +17,11 @@ class CourseTest {
   }
 
   @Test
-  void courseHasOneLessonForEachNumberedPart() {
+  void courseHasOneLessonForEachOfficialPart() {
     assertThat(Course.lessons())
         .extracting(lesson -> Parts.find().get(lesson.number()).name())
         .containsExactlyElementsOf(
-            Parts.find().names().stream().filter(name -> name.matches("\\d.*")).toList());
+            Parts.find().names().stream().filter(name -> name.matches("[1-6][a-e]?-.*")).toList());
   }
 
   @ParameterizedTest
