@@ -10,6 +10,7 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.part.FixedTuning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,6 +138,7 @@ class PageIT {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     tab.page.getByText("Fault-tolerant broadcast").click();
     tab.assertShows("#verdict.ok", "valid");
+    tab.open(tab.page.url() + FixedTuning.addressParameters("3c"));
     tab.press("Home", "Shift+ArrowRight", "ArrowRight");
     tab.assertShows("#happenings", "The clients begin.");
     tab.node("n1").click();
@@ -183,7 +185,7 @@ class PageIT {
   @Test
   @Tag("long")
   void userCanDropAMessageWithTheKeyboardAlone() {
-    tab.open("part=3c" + NO_FAULTS + "&at=3");
+    tab.open("part=3c" + NO_FAULTS + "&at=3" + FixedTuning.addressParameters("3c"));
     tab.page.focus("#help");
     tab.press("Tab", "Tab", "Enter", "Tab", "Shift+Enter", "l");
     tab.assertShows("#happenings", "You drop the next message from n0 to n1.");
@@ -212,7 +214,8 @@ class PageIT {
   })
   @Tag("long")
   void valueIsTracedAcrossAPartitionForEachKindOfSolution(String part, String node, String reason) {
-    tab.open("part=" + part + NO_FAULTS + "&do=3 cut n1&at=3.8");
+    tab.open(
+        "part=" + part + NO_FAULTS + "&do=3 cut n1&at=3.8" + FixedTuning.addressParameters(part));
     tab.node(node).click();
     tab.press("f");
     tab.assertShows(
@@ -225,7 +228,11 @@ class PageIT {
   @Test
   @Tag("long")
   void visualizerExplainsThatAFollowerHasNotNoticedItsLeadersCrash() {
-    tab.open("part=lin-kv" + NO_FAULTS + "&do=4 kill n0&at=4.1");
+    tab.open(
+        "part=lin-kv"
+            + NO_FAULTS
+            + "&do=4 kill n0&at=4.1"
+            + FixedTuning.addressParameters("lin-kv"));
     tab.assertShows("#remark", "n1 has not noticed that n0 is no longer the leader");
   }
 

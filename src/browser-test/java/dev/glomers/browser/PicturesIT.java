@@ -8,6 +8,7 @@ import com.microsoft.playwright.Playwright;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.output.page.Recording;
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
@@ -154,7 +155,8 @@ class PicturesIT {
   @Test
   void atomicSolutionNeverShowsHalfATransactionWhileKeysComeAndGo() {
     tab.open(
-        "part=6c&v=2&rate=50&time-limit=2&latency=50&nemesis-interval=0.5&max-writes-per-key=2");
+        "part=6c&v=2&rate=50&time-limit=2&latency=50&nemesis-interval=0.5&max-writes-per-key=2"
+            + FixedTuning.addressParameters("6c"));
     Object labels =
         tab.page.evaluate(
             """
@@ -168,7 +170,9 @@ class PicturesIT {
 
   @Test
   void valueWithTheLowerTimestampNamesTheTransactionToWhichItLoses() {
-    tab.open("part=6c&v=2&rate=10&latency=60&time-limit=4&nemesis=none&do=3 cut n1&at=4.5");
+    tab.open(
+        "part=6c&v=2&rate=10&latency=60&time-limit=4&nemesis=none&do=3 cut n1&at=4.5"
+            + FixedTuning.addressParameters("6c"));
     tab.assertShows(".registers", "T8 loses to T7", "the greater timestamp wins");
   }
 
@@ -276,7 +280,8 @@ class PicturesIT {
    */
   private void open(String part, String... interventions) {
     String actions = String.join("&do=", interventions).replace('\'', '"');
-    tab.open("part=" + part + NO_WORKLOAD + "&at=0&do=" + actions);
+    String tuning = FixedTuning.addressParameters(part.replaceFirst("&.*", ""));
+    tab.open("part=" + part + tuning + NO_WORKLOAD + "&at=0&do=" + actions);
   }
 
   /** Jumps to a moment of the run, and waits until the visualizer has drawn that moment. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Collaborators;
+import dev.glomers.simulation.Goals;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import java.util.List;
@@ -27,20 +29,21 @@ class CounterSimulationTest {
   private static final int LATENCY_MILLIS = 10;
   private static final int INTERVAL_MILLIS = 500;
   private static final int SEEDS = Suite.seeds(20);
-  private static final Part PART = Parts.find().get("4-g-counter");
+  private static final Part PART = FixedTuning.part("4");
 
   @Test
   void officialTestMeetsTheGoalAndAnswersEveryRequest() {
-    Simulation simulation = Simulation.of(PART, PART.tests().get(0));
+    Part tuned = Parts.find().get("4-g-counter");
+    Simulation simulation = Simulation.of(tuned, tuned.tests().get(0));
     for (int seed = 1; seed <= Suite.seeds(100); seed++) {
       Run run = simulation.run(seed);
-      assertThat(run.measured().overLimit(PART.goal())).as("seed %d", seed).isEmpty();
+      Goals.assertMet(tuned, run);
       assertThat(run.availability()).as("seed %d", seed).isOne();
     }
   }
 
   @Test
-  void defaultSettingsWithstandKills() {
+  void statelessNodesWithstandKills() {
     assertThat(PART.toleratedFaults()).contains("kill");
     Simulation simulation = Simulation.of(PART, counterTest(50, "kill", "partition"));
     for (int seed = 1; seed <= SEEDS; seed++) {

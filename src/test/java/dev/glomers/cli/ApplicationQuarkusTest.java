@@ -15,13 +15,14 @@ class ApplicationQuarkusTest {
   @Launch({"config", "3d", "-Dglomers.gossip.guard=7ms"})
   void configCommandListsEachPropertyUnderItsSource(LaunchResult result) {
     assertThat(result.getOutputStream())
+        .map(line -> line.replaceFirst("interval=.+", "interval=<tuned>"))
         .containsSubsequence(
             "# Active profiles: test,3d-broadcast",
             "# system properties and -D (priority 400)",
             "glomers.gossip.guard=7ms",
             "# config/application-3d-broadcast.properties (priority 266)",
             "# config/application.properties under %3d-broadcast (priority 265)",
-            "glomers.gossip.interval=335ms",
+            "glomers.gossip.interval=<tuned>",
             "# application.properties on the class path (priority 90)",
             "glomers.gossip.topology=star");
   }

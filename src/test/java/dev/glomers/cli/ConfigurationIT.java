@@ -235,6 +235,7 @@ class ConfigurationIT extends LauncherFixture {
             Map.of(),
             INIT,
             launchers.resolve("lin-kv").toString(),
+            "-Dglomers.durability=disk",
             "-Dglomers.data-dir=${user.dir}/data");
     assertThat(workDirectory.resolve("data/n0.journal")).exists();
     assertThat(result.err()).contains(former.toRealPath().toString());

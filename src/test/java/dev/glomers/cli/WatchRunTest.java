@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.part.FixedTuning;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,10 +79,9 @@ class WatchRunTest extends WatchServerFixture {
     "lin-kv, an election began"
   })
   void everyGossipAndRaftMessageRecordsWhyItWasSent(String part, String reason) {
+    String address = "part=" + part + "&time-limit=6&rate=10" + FixedTuning.addressParameters(part);
     assertThat(
-            eventsOfType(
-                    run("part=" + part + "&time-limit=6&rate=10" + interventions("4 cut n0")),
-                    "sent")
+            eventsOfType(run(address + interventions("4 cut n0")), "sent")
                 .map(event -> event.get(7).asText()))
         .contains(reason)
         .doesNotContain("");
@@ -97,7 +97,7 @@ class WatchRunTest extends WatchServerFixture {
 
   @Test
   void nodeStateEventsReportTheRoleAndTheNumberOfValues() {
-    List<JsonNode> all = run(NO_FAULTS);
+    List<JsonNode> all = run(NO_FAULTS + FixedTuning.addressParameters("3c"));
     long end = first(all, "phase", "last operations").get(1).asLong();
     List<JsonNode> run = before((end - 1) / 1e9, all);
     JsonNode initialState = first(run, "holds", "n0").get(3);
@@ -112,7 +112,8 @@ class WatchRunTest extends WatchServerFixture {
 
   @Test
   void eventsReportTheAnomalyAndTheTimeOfItsDetection() {
-    List<JsonNode> run = run("part=4&nemesis=loss&recovery=0&rate=20");
+    List<JsonNode> run =
+        run("part=4&nemesis=loss&recovery=0&rate=20" + FixedTuning.addressParameters("4"));
     JsonNode found = first(run, "found");
     assertThat(found.get(2).asText()).isEqualTo("lost-add");
     assertThat(found.get(1).asLong())

@@ -61,6 +61,14 @@ class TimingPolicyTest {
     assertThat(timing.electionTimeout()).isEqualTo(ofMillis(610));
   }
 
+  /** Otherwise, one delayed reply on a slow network would depose a healthy leader. */
+  @Test
+  void leaderWaitsOneRoundTripLongerForAQuorumThanFollowersWaitForTheLeader() {
+    TimingPolicy timing = new TimingPolicy(ofMillis(300), ofMillis(300), 3);
+    timing.setRoundTripEstimate(ofMillis(400));
+    assertThat(timing.quorumTimeout()).isEqualTo(timing.electionTimeout().plusMillis(400));
+  }
+
   @Test
   void shortIntervalSettingIsIgnoredIfItExceedsTheRegularInterval() {
     assertThat(new TimingPolicy(ofMillis(0), ofMillis(100), 5).batchInterval()).isZero();

@@ -70,7 +70,9 @@ class ResultsReferenceTest {
     if (Boolean.getBoolean(GeneratedSection.UPDATE_PROPERTY)) {
       Files.writeString(file, table);
     }
-    assertThat(file).hasContent(table.toString());
+    assertThat(file)
+        .as("to regenerate %s, run ./mvnw test -Dtest='*ReferenceTest' -Dmanual.update", file)
+        .hasContent(table.toString());
   }
 
   private static String row(Part part, Figures tuned) {

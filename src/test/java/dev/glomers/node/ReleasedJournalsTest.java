@@ -2,8 +2,8 @@ package dev.glomers.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.part.DurableParts;
 import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Messenger;
@@ -47,7 +47,7 @@ class ReleasedJournalsTest {
   @MethodSource("dev.glomers.node.ReleasedJournal#all")
   void recoveredNodeGivesTheRecordedReplies(ReleasedJournal sample) throws IOException {
     sample.copyTo(directory);
-    Node node = start(Parts.find().get(sample.part()).with(Map.of("glomers.durability", "disk")));
+    Node node = start(DurableParts.get(sample.part()));
     for (String request : sample.requests()) {
       int replyCount = replies.size();
       Duration deadline = scheduler.now().plus(CLIENT_TIMEOUT);

@@ -95,16 +95,21 @@ class PartProfileQuarkusTest {
 
   @Test
   void staticLookupInASimulatedNodeSeesThatNodesPart() {
-    Supplier<String> interval =
-        () -> ConfigProvider.getConfig().getValue("glomers.gossip.interval", String.class);
-    assertThat(CurrentPart.callWith(Parts.find().get("3e"), interval)).isEqualTo("1640ms");
-    assertThat(interval.get()).isEqualTo("335ms");
+    Supplier<String> limit =
+        () -> ConfigProvider.getConfig().getValue("glomers.part.limit.msgs-per-op", String.class);
+    assertThat(CurrentPart.callWith(Parts.find().get("3e"), limit)).isEqualTo("20");
+    assertThat(limit.get()).isEqualTo("30");
   }
 
   @Test
   void requiredPropertiesThatThePartSetsAreInjected() {
     NeedsPresentProperties bean = beans.select(NeedsPresentProperties.class).get();
-    assertThat(bean.interval).hasMillis(335);
+    assertThat(bean.interval)
+        .isEqualTo(
+            Parts.find()
+                .get("3d")
+                .configuration()
+                .getValue("glomers.gossip.interval", Duration.class));
     assertThat(bean.sizes).containsExactly(1, 2);
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
 import dev.glomers.part.DurableParts;
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.part.Parts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,8 +56,7 @@ class DurabilityTest {
     double rate = Math.min(100, official.rate());
     OfficialTest test =
         Tests.of(official.workload(), official.nodeCount(), rate, official.latency());
-    long messagesWithoutDisk =
-        Simulation.of(Parts.find().matching(part).get(0), test).run(1).serverMessages();
+    long messagesWithoutDisk = Simulation.of(FixedTuning.part(part), test).run(1).serverMessages();
     Run run = Simulation.of(test, DurableNodes.of(part)).run(1);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.serverMessages())

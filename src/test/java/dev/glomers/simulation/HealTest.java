@@ -3,9 +3,9 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.Set;
@@ -101,7 +101,7 @@ class HealTest {
   record PingOk() {}
 
   private static Simulation simulation(String name, String... faults) {
-    Part part = Parts.find().matching(name).get(0);
+    Part part = FixedTuning.part(name);
     OfficialTest test = part.tests().get(0);
     int nodes = Math.max(5, Math.min(9, test.nodeCount()));
     return Simulation.of(

@@ -2,6 +2,7 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -20,9 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PartsCostTest {
   @Test
   void growOnlySetStaysWithinItsMessageBudget() {
-    Run run = runWithoutFaults(Parts.find().get("g-set"));
+    Part part = Parts.find().get("g-set");
+    Run run = runWithoutFaults(part);
     assertThat(run.anomalies()).isEmpty();
-    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(0.04);
+    Goals.assertMet(part, run);
   }
 
   /**
@@ -30,21 +32,24 @@ class PartsCostTest {
    * computation takes no time in the simulator.
    */
   @ParameterizedTest
-  @CsvSource({"lin-kv, 2.2, 20", "txn-list-append, 2.1, 8"})
-  void raftByDefaultRepliesFasterThanMaelstromsDemos(
-      String name, double maxMessagesPerOperation, int maxMedianMillis) {
+  @CsvSource({"lin-kv, 20", "txn-list-append, 8"})
+  void raftByDefaultRepliesFasterThanMaelstromsDemos(String name, int maxMedianMillis) {
     Part part = Parts.find().get(name);
     Run run = runWithoutFaults(part);
     assertServesTheOfferedLoad(part, run);
-    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(maxMessagesPerOperation);
+    Goals.assertMet(part, run);
     assertThat(Duration.ofNanos(run.latency().orElseThrow().p50Nanos()))
+        .as(
+            "the median reply misses our own goal; if you have changed the tuning, adjust"
+                + " the row of %s in PartsCostTest",
+            name)
         .isLessThanOrEqualTo(Duration.ofMillis(maxMedianMillis));
   }
 
   @ParameterizedTest
   @CsvSource({"lin-kv, 0.48", "txn-list-append, 0.36"})
   void raftWithALongIntervalSendsFewMessages(String name, double maxMessagesPerOperation) {
-    Part part = Parts.find().get(name).with(Map.of("glomers.consensus.interval", "375ms"));
+    Part part = FixedTuning.part(name).with(Map.of("glomers.consensus.interval", "375ms"));
     Run run = runWithoutFaults(part);
     assertServesTheOfferedLoad(part, run);
     assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(maxMessagesPerOperation);

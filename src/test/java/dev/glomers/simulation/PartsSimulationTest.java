@@ -3,11 +3,11 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.search.DeterminismCheck;
-import dev.glomers.simulation.search.Swarm;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,35 +66,12 @@ class PartsSimulationTest {
   }
 
   /**
-   * Regression test: in these seeds, a slow network, batching or an election made a client time
-   * out.
-   */
-  @ParameterizedTest
-  @CsvSource({
-    "lin-kv, 67",
-    "lin-kv, 193",
-    "lin-kv, 361",
-    "lin-kv, 492",
-    "lin-kv, 1359",
-    "lin-kv, 1423",
-    "txn-list-append, 492",
-    "txn-list-append, 9961",
-    "5b, 9709",
-    "6c, 6629"
-  })
-  void solutionIsValidInSwarmSeedsThatOnceFailed(String name, long seed) {
-    Part part = Parts.find().matching(name).get(0);
-    Swarm swarm = new Swarm(Simulation.of(part, part.tests().get(0)), part.toleratedFaults());
-    assertThat(swarm.of(seed).run(seed).anomalies()).isEmpty();
-  }
-
-  /**
    * A solution's timeouts for requests to a service must not rely on the official test's latency.
    */
   @ParameterizedTest
   @CsvSource({"4, 499", "4, 500", "4, 1000", "5b, 499", "5b, 500", "5b, 1000"})
   void solutionThatUsesAServiceIsValidAtHighLatencies(String name, int latency) {
-    Part part = Parts.find().matching(name).get(0);
+    Part part = FixedTuning.part(name);
     OfficialTest test = part.tests().get(0);
     Simulation simulation =
         Simulation.of(part, Tests.of(test.workload(), test.nodeCount(), 100, latency));

@@ -3,6 +3,7 @@ package dev.glomers.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -32,7 +33,7 @@ class CertainViolationsTest {
   }
 
   static List<Part> parts() {
-    return Parts.find().matching("all");
+    return Parts.find().names().stream().map(FixedTuning::part).toList();
   }
 
   @ParameterizedTest

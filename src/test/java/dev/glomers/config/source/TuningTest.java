@@ -53,6 +53,7 @@ class TuningTest {
     "%3d-brodcast., full name"
   })
   void settingWithoutEffectGetsOneWarning(String prefix, String reason) throws IOException {
+    setIntervalOf3d("335ms");
     prepend(SHARED, prefix + INTERVAL + "=50ms");
     assertThat(valueOf("3d", INTERVAL)).isEqualTo("335ms");
     assertThat(warnings("3d")).singleElement().asString().contains("=50ms", reason);
@@ -84,6 +85,7 @@ class TuningTest {
 
   @Test
   void copiedFileKeepsItsTuningUnlessTheFileBesideItTunesThePart() throws IOException {
+    setIntervalOf3d("335ms");
     prepend("mine/" + FILE_OF_3D, Files.readString(Path.of("config", FILE_OF_3D)));
     prepend("mine/application.properties", INTERVAL + "=1ms");
     assertThat(valueOf("3d", INTERVAL)).isEqualTo("335ms");
@@ -138,15 +140,17 @@ class TuningTest {
 
   @Test
   void childProfileInheritsTheTuning() throws IOException {
+    setIntervalOf3d("335ms");
     prepend(SHARED, "%child.quarkus.config.profile.parent=3d-broadcast");
     assertThat(parts().get("child").overridden()).containsEntry(INTERVAL, "335ms");
   }
 
   @Test
   void separateProjectInheritsOnlyTheTextbooksTuning() throws IOException {
+    String tunedDelay = valueOf("3e", "glomers.textbook.batch-delay");
     Files.delete(root.resolve("config").resolve(FileNames.of("3e-broadcast")));
     Files.writeString(root.resolve(SHARED), "%3e-broadcast.glomers.challenge=broadcast");
-    assertThat(valueOf("3e", "glomers.textbook.batch-delay")).isEqualTo("300ms");
+    assertThat(valueOf("3e", "glomers.textbook.batch-delay")).isEqualTo(tunedDelay);
     assertThat(valueOf("3e", INTERVAL)).isEqualTo("0s");
   }
 
@@ -156,7 +160,11 @@ class TuningTest {
 
   private void setIntervalOf3d(String interval) throws IOException {
     Path file = root.resolve(SHARED);
-    Files.writeString(file, Files.readString(file).replace("=335ms", "=" + interval));
+    String key = "%3d-broadcast." + INTERVAL;
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    lines.removeIf(line -> line.startsWith(key));
+    lines.add(key + "=" + interval);
+    Files.write(file, lines);
   }
 
   private String valueOf(String part, String property) {

@@ -2,9 +2,9 @@ package dev.glomers.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.NodeFactory;
@@ -93,7 +93,7 @@ class LivenessCheckerTest {
 
   @Test
   void correctNodeIsValidEvenIfEveryCompareAndSetExpectsTheWrongValue() {
-    Part part = Parts.find().matching("lin-kv").get(0);
+    Part part = FixedTuning.part("lin-kv");
     OfficialTest shortTest =
         part.tests().get(0).but().nemesis(List.of()).timeLimit(1).rate(3).build();
     Run run = Simulation.of(part, shortTest).run(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -28,7 +29,7 @@ class SizeLimitsTest {
   })
   void largeTestIsRefusedInASmallHeapAndOnlyWarnedOfInALargeHeap(
       String partName, String option, int value) {
-    Part part = Parts.find().get(partName);
+    Part part = FixedTuning.part(partName);
     OfficialTest test = officialTestWith(part, option, value);
     MemoryEstimate memory = MemoryEstimate.ofTesterAndNodes(part, test);
     assertThatExceptionOfType(UserError.class)
