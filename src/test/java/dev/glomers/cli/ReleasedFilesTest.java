@@ -10,6 +10,8 @@ import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.StoreServer;
+import dev.glomers.part.FixedTuning;
+import dev.glomers.part.Parts;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.SavedFailure;
 import io.quarkus.test.junit.main.LaunchResult;
@@ -93,9 +95,9 @@ class ReleasedFilesTest extends WatchServerFixture {
 
   /** In the release that saved this failure, part 4 acknowledged an add before it was stored. */
   @Test
-  void savedFailureOfACorrectedSolutionReplaysAsValidWithANotice() {
+  void savedFailureOfACorrectedSolutionReplaysAsValidWithANotice() throws IOException {
     Path file = Released.DIRECTORY.resolve("1b6999d/failure-corrected.json");
-    LaunchResult result = glomers("simulate", "--replay", file.toString());
+    LaunchResult result = replayWithFixedTuning(file, List.of());
     assertThat(result.exitCode()).as(result.getOutput()).isZero();
     assertThat(result.getErrorOutput()).contains("1b6999d", "lost-add");
   }
@@ -124,11 +126,28 @@ class ReleasedFilesTest extends WatchServerFixture {
 
   /** Replays a saved failure, which must still fail, and returns the run's sweep line. */
   private static JsonNode replay(Path file, String... options) throws IOException {
-    List<String> arguments = new ArrayList<>(List.of("simulate", "--json", "--replay", "" + file));
-    arguments.addAll(List.of(options));
-    LaunchResult result = glomers(arguments.toArray(String[]::new));
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.add("--json");
+    LaunchResult result = replayWithFixedTuning(file, arguments);
     assertThat(result.exitCode()).as(result.getErrorOutput()).isOne();
     return JSON.readTree(result.getOutput());
+  }
+
+  /** A file of an early release records no tuning, so its replay would use the project's. */
+  private static LaunchResult replayWithFixedTuning(Path file, List<String> options)
+      throws IOException {
+    JsonNode saved = JSON.readTree(file.toFile());
+    Map<String, String> tuning =
+        FixedTuning.propertiesOf(Parts.find().get(saved.path("part").asText()));
+    tuning.keySet().removeIf(saved.path("properties")::has);
+    List<String> arguments = new ArrayList<>(List.of("simulate", "--replay", file.toString()));
+    arguments.addAll(options);
+    tuning.forEach(System::setProperty);
+    try {
+      return glomers(arguments.toArray(String[]::new));
+    } finally {
+      tuning.keySet().forEach(System::clearProperty);
+    }
   }
 
   /** {@code ReleasedFilesIT} runs the project's programs. */
