@@ -162,8 +162,7 @@ final class TrialRunner implements AutoCloseable {
    */
   Outcome run(Trial trial, Trace listener) throws IOException {
     // Real processes get too few runs to show by chance what a search finds in the simulator, such
-    // as
-    // the commit of a lower Kafka offset, which Maelstrom's clients send only in a race.
+    // as the commit of a lower Kafka offset, which Maelstrom's clients send only in a race.
     Outcome outcome =
         run(
             trial,
