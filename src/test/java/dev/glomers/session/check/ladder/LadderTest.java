@@ -205,7 +205,7 @@ class LadderTest {
         LongStream.range(100, 200)
             .boxed()
             .flatMap(round -> ladder.conditions().round(round).stream())
-            .filter(trial -> trial.description().contains("busy machine"))
+            .filter(trial -> trial.kind() == TrialKind.BUSY_MACHINE)
             .max(Comparator.comparingInt(trial -> trial.test().timeLimit()))
             .orElseThrow();
     CorrectNode node =

@@ -67,7 +67,8 @@ class PartProgressTest {
   @Test
   void speedOfASimulationAfterItsWarmUpPredictsTheRestAndTheSearch() {
     PartProgress progress = new PartProgress(/* isSimulated= */ true, () -> nowNanos);
-    List<Trial> trials = Trial.withSeeds("a test", Parts.find().get("3a").tests().get(0), 4);
+    List<Trial> trials =
+        Trial.withSeeds(TrialKind.OFFICIAL, "a test", Parts.find().get("3a").tests().get(0), 4);
     progress.expect(trials);
     simulate(trials.get(0), progress, /* seconds= */ 60);
     assertThat(progress.position().text()).doesNotContain("left");

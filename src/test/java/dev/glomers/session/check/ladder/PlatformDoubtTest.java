@@ -60,7 +60,7 @@ class PlatformDoubtTest {
     Part part = PartSelector.select(spec).get(0);
     OfficialTest test = variation.apply(part.tests().get(0).but()).build();
     try (TrialRunner runner = new TrialRunner(spec, part, new FactoryNodes(nodes))) {
-      Outcome outcome = runner.run(new Trial("a test", test, 1), Trace.NONE);
+      Outcome outcome = runner.run(Trial.small(test, 1), Trace.NONE);
       assertThat(outcome.hasFailed()).isTrue();
       return PlatformDoubt.about(outcome, runner);
     }

@@ -15,27 +15,18 @@ import java.util.random.RandomGenerator;
  * which has the official nodes and clients, and no more load than the official test. A rule that
  * breaks in such a trial can therefore break under Maelstrom too.
  *
- * <p>Consecutive seeds take the {@link Kind}s in turn. In the first round, each kind has its most
+ * <p>Consecutive seeds take the {@link #KINDS} in turn. In the first round, each kind has its most
  * revealing settings. The later rounds vary the size, the stalls and the pace of the faults. Most
  * of their runs are small, because a bug that shows only at the end of a run needs many runs.
  */
 final class Conditions {
-  private enum Kind {
-    /** One partition, whose shape the seed chooses, for as long as Maelstrom can keep one. */
-    LONG_PARTITION,
-
-    /** The official load, in which messages take a moment, so that requests overlap. */
-    OVERLAP,
-
-    /** Requests that reach a node together, and whose handlers take turns. */
-    RACING_HANDLERS,
-
-    /** Nodes that start slowly, and wait for a processor now and then. */
-    BUSY_MACHINE,
-
-    /** Partitions that come and go while messages are in flight. */
-    CHANGING_PARTITIONS
-  }
+  private static final List<TrialKind> KINDS =
+      List.of(
+          TrialKind.LONG_PARTITION,
+          TrialKind.OVERLAP,
+          TrialKind.RACING_HANDLERS,
+          TrialKind.BUSY_MACHINE,
+          TrialKind.CHANGING_PARTITIONS);
 
   /** The longest times for which a busy machine leaves a process waiting for a processor. */
   private static final List<Integer> BUSY_STALL_MILLIS = List.of(100, 30);
@@ -84,7 +75,7 @@ final class Conditions {
   static final double ENDLESS_INTERVAL_SECONDS = 86_400;
 
   private final OfficialTest official;
-  private final List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
+  private final List<TrialKind> kinds = new ArrayList<>(KINDS);
 
   /**
    * Creates the generator for an official test.
@@ -94,13 +85,13 @@ final class Conditions {
   Conditions(OfficialTest official, boolean isSimulated, boolean canBePreempted) {
     this.official = official;
     if (!official.nemesis().contains(Fault.PARTITION.id())) {
-      kinds.removeAll(List.of(Kind.LONG_PARTITION, Kind.CHANGING_PARTITIONS));
+      kinds.removeAll(List.of(TrialKind.LONG_PARTITION, TrialKind.CHANGING_PARTITIONS));
     }
     if (!isSimulated) {
-      kinds.remove(Kind.BUSY_MACHINE);
+      kinds.remove(TrialKind.BUSY_MACHINE);
     }
     if (!canBePreempted) {
-      kinds.remove(Kind.RACING_HANDLERS);
+      kinds.remove(TrialKind.RACING_HANDLERS);
     }
   }
 
@@ -112,11 +103,11 @@ final class Conditions {
   /** Returns the trials of a round. The rounds are counted from 0, and have no end. */
   List<Trial> round(long number) {
     List<Trial> trials = new ArrayList<>();
-    for (Kind kind : kinds) {
+    for (TrialKind kind : kinds) {
       long seed = number * kinds.size() + trials.size() + 1;
       // Other shapes leave a path around the partition, or on few nodes block no link at all.
       while (number == 0
-          && kind == Kind.LONG_PARTITION
+          && kind == TrialKind.LONG_PARTITION
           && new FirstPartition(official, seed).isolatedNodes().isEmpty()) {
         seed++;
       }
@@ -127,10 +118,10 @@ final class Conditions {
 
   /** Returns the first round's long partition, if the official test has partitions. */
   List<Trial> longPartition() {
-    return kinds.contains(Kind.LONG_PARTITION) ? firstRound().subList(0, 1) : List.of();
+    return kinds.contains(TrialKind.LONG_PARTITION) ? firstRound().subList(0, 1) : List.of();
   }
 
-  private Trial draw(Kind kind, long round, long seed) {
+  private Trial draw(TrialKind kind, long round, long seed) {
     RandomGenerator random = new RandomStreams(seed).of("conditions");
     double operations = drawOperations(kind, round, random);
     OfficialTest.Builder test = official.but();
@@ -179,8 +170,9 @@ final class Conditions {
                 .nemesisInterval(Math.ceil(100 * interval) / 100);
             yield "a test with partitions that come and go";
           }
+          default -> throw new IllegalArgumentException(kind + " is not a drawn condition");
         };
-    return new Trial(description, test.build(), seed);
+    return new Trial(kind, description, test.build(), seed);
   }
 
   private void provoke(Race race, OfficialTest.Builder test, double operations) {
@@ -194,14 +186,14 @@ final class Conditions {
     }
   }
 
-  private double drawOperations(Kind kind, long round, RandomGenerator random) {
+  private double drawOperations(TrialKind kind, long round, RandomGenerator random) {
     double ofSmallRun = OPERATIONS_TIMES_NODES / Math.max(2, official.nodeCount());
     // A race needs many requests, and gains nothing from many short runs.
-    if (round == 0 || kind == Kind.RACING_HANDLERS) {
-      return kind == Kind.LONG_PARTITION ? LONG_PARTITION_OPERATIONS : ofSmallRun;
+    if (round == 0 || kind == TrialKind.RACING_HANDLERS) {
+      return kind == TrialKind.LONG_PARTITION ? LONG_PARTITION_OPERATIONS : ofSmallRun;
     }
     // Jitter never pauses, so it would add up in the final reads of a large run.
-    boolean isSmall = round < SMALL_ROUNDS || kind == Kind.OVERLAP;
+    boolean isSmall = round < SMALL_ROUNDS || kind == TrialKind.OVERLAP;
     double max = isSmall ? ofSmallRun : official.rate() * official.timeLimit();
     return RandomDraws.logUniform(MIN_OPERATIONS, max, random);
   }

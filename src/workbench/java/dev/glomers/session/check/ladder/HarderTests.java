@@ -66,16 +66,21 @@ final class HarderTests {
     if (!advisedFaults.isEmpty()) {
       String description = "a test with " + Ladder.describeFaults(advisedFaults);
       trials.addAll(
-          Trial.withSeeds(description, brief.but().nemesis(advisedFaults).build(), fewerSeeds));
+          Trial.withSeeds(
+              TrialKind.ADVISED_FAULTS,
+              description,
+              brief.but().nemesis(advisedFaults).build(),
+              fewerSeeds));
       OfficialTest advised = official.but().nemesis(advisedFaults).build();
       for (Trial trial :
           new Conditions(advised, ladder.isSimulated(), ladder.canBePreempted()).longPartition()) {
-        trials.add(new Trial(description, trial.test(), trial.seed()));
+        trials.add(new Trial(TrialKind.ADVISED_FAULTS, description, trial.test(), trial.seed()));
       }
     }
     // A simulated run repeats the official clients in many trials, so one seed is enough here.
     trials.addAll(
         Trial.withSeeds(
+            TrialKind.MORE_CLIENTS,
             "a test with more clients",
             withMoreClients(transcript),
             ladder.isSimulated() ? 1 : seeds));
@@ -84,9 +89,13 @@ final class HarderTests {
       OfficialTest patient = withoutAvailability(brief);
       trials.addAll(
           Trial.withSeeds(
-              "a test with slow stores", withFault(patient, Fault.SLOW_SERVICES), seeds));
+              TrialKind.SLOW_STORES,
+              "a test with slow stores",
+              withFault(patient, Fault.SLOW_SERVICES),
+              seeds));
       trials.addAll(
           Trial.withSeeds(
+              TrialKind.STORE_MESSAGE_LOSS,
               "a test in which a store's messages get lost",
               withFault(patient, Fault.SERVICE_LOSS),
               seeds));
@@ -94,16 +103,27 @@ final class HarderTests {
     if (transcript.hasMessageBetweenNodes()) {
       if (shouldTolerateLoss()) {
         trials.addAll(
-            Trial.withSeeds("a test with message loss", withFault(brief, Fault.LOSS), seeds));
+            Trial.withSeeds(
+                TrialKind.MESSAGE_LOSS,
+                "a test with message loss",
+                withFault(brief, Fault.LOSS),
+                seeds));
       }
       trials.addAll(
           Trial.withSeeds(
-              "a test with reordered messages", withFault(brief, Fault.REORDERING), fewerSeeds));
+              TrialKind.REORDERING,
+              "a test with reordered messages",
+              withFault(brief, Fault.REORDERING),
+              fewerSeeds));
     }
     if (ladder.isSimulated()) {
       OfficialTest fast = brief.but().rate(Math.min(official.rate(), CLOCK_RATE)).build();
       trials.addAll(
-          Trial.withSeeds("a test with clocks that jump", withFault(fast, Fault.CLOCK), 1));
+          Trial.withSeeds(
+              TrialKind.JUMPING_CLOCKS,
+              "a test with clocks that jump",
+              withFault(fast, Fault.CLOCK),
+              1));
     }
     return trials;
   }
@@ -136,7 +156,7 @@ final class HarderTests {
             .concurrency(brief.concurrency())
             .rate(Math.min(harder.test().rate(), official.rate()))
             .build();
-    return new Trial(Ladder.SMALL, test, harder.seed());
+    return Trial.small(test, harder.seed());
   }
 
   private OfficialTest withMoreClients(Transcript transcript) {

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * part's {@link Conditions}. The {@link HarderTests} follow once all of these have passed.
  */
 public final class Ladder {
-  static final String SMALL = "a small test";
   private static final int TINY_NODE_COUNT = 2;
   private static final int LARGE_NODE_COUNT = 15;
   private static final double TINY_RATE = 10;
@@ -64,14 +63,17 @@ public final class Ladder {
     this.isSimulated = isSimulated;
     this.canBePreempted = canBePreempted;
     for (OfficialTest test : part.tests()) {
-      addOfficial("the official test", test);
+      addOfficial(TrialKind.OFFICIAL, "the official test", test);
     }
     PartConfig.Check settings = part.config(PartConfig.class).check();
     requiredFaults = settings.requiredFaults().orElse(List.of());
     OfficialTest hardest = part.tests().get(part.tests().size() - 1);
     if (!requiredFaults.isEmpty()) {
       hardest = hardest.but().nemesis(requiredFaults).build();
-      addOfficial("the official test with " + describeFaults(requiredFaults), hardest);
+      addOfficial(
+          TrialKind.OFFICIAL_WITH_REQUIRED_FAULTS,
+          "the official test with " + describeFaults(requiredFaults),
+          hardest);
     }
     advisedFaults = settings.advisedFaults().orElse(List.of());
     brief =
@@ -83,12 +85,13 @@ public final class Ladder {
             .build();
   }
 
-  private void addOfficial(String description, OfficialTest test) {
+  private void addOfficial(TrialKind kind, String description, OfficialTest test) {
     // Real processes start at different moments by themselves.
     OfficialTest started = isSimulated ? OfficialRun.withUsualStartup(test) : test;
     // A limit describes a typical run, and not the worst one.
     boolean hasLimits = part.tests().contains(test) && !part.limit().values().isEmpty();
-    official.add(new Trial(description, started, hasLimits ? 1 : OfficialRun.worstSeedOf(test)));
+    official.add(
+        new Trial(kind, description, started, hasLimits ? 1 : OfficialRun.worstSeedOf(test)));
   }
 
   /** Returns the index in {@link Part#tests} of a trial's test, or -1 if it is none of those. */
@@ -125,14 +128,15 @@ public final class Ladder {
     OfficialTest tiny = brief.but().rate(Math.min(brief.rate(), TINY_RATE)).build();
     int tinyNodeCount = Math.min(tiny.nodeCount(), TINY_NODE_COUNT);
     Set<Trial> trials = new LinkedHashSet<>();
-    trials.add(new Trial(SMALL, tiny.but().nodeCount(tinyNodeCount).build(), 1));
-    trials.add(new Trial(SMALL, tiny, 1));
+    trials.add(Trial.small(tiny.but().nodeCount(tinyNodeCount).build(), 1));
+    trials.add(Trial.small(tiny, 1));
     trials.add(brief());
     if (!last.nemesis().isEmpty()) {
       // The first fault starts at once, and ends at the time limit.
       trials.addAll(
           Trial.withSeeds(
-              SMALL + " with " + describeFaults(last.nemesis()),
+              TrialKind.SMALL_WITH_FAULTS,
+              "a small test with " + describeFaults(last.nemesis()),
               brief.but().nemesis(last.nemesis()).build(),
               // The simulator's conditions include partitions of every shape.
               isSimulated || isLargeCluster() ? 1 : SEEDS));
@@ -146,7 +150,7 @@ public final class Ladder {
               .rate(last.rate())
               .with(TestOption.STARTUP, OfficialRun.SLOW_STARTUP_MILLIS)
               .build();
-      trials.add(new Trial(SMALL + " with a slow start", slowStart, 3));
+      trials.add(new Trial(TrialKind.SLOW_START, "a small test with a slow start", slowStart, 3));
     }
     return List.copyOf(trials);
   }
@@ -162,7 +166,7 @@ public final class Ladder {
 
   /** Returns the small test whose figures predict those of the official test. */
   Trial brief() {
-    return new Trial(SMALL, brief, 2);
+    return Trial.small(brief, 2);
   }
 
   /** Returns whether a trial has fewer nodes than the official test. */
@@ -186,7 +190,7 @@ public final class Ladder {
         || (!isSimulated && test.nemesis().isEmpty())) {
       return List.of();
     }
-    return Trial.withSeeds(first.description(), test, OFFICIAL_SEEDS).stream()
+    return Trial.withSeeds(first.kind(), first.description(), test, OFFICIAL_SEEDS).stream()
         .filter(trial -> !trial.equals(first))
         .limit(isSimulated ? OFFICIAL_SEEDS : NODES_OF_FURTHER_RUNS / test.nodeCount())
         .toList();

@@ -14,7 +14,7 @@ import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,9 +44,6 @@ public final class LadderClimb {
   private List<Trial> pursuitTrials = List.of();
 
   private final UnconfirmedRuns unconfirmedRuns;
-
-  /** The descriptions of the harder tests that have been allowed to start. */
-  private final Set<String> announcedHarderTests = new HashSet<>();
 
   /** The messages of the trial that was judged last. */
   private Transcript latestTranscript = new Transcript();
@@ -187,7 +184,7 @@ public final class LadderClimb {
         schedule.announce(longPartition());
         schedule.announceFullRuns(pursuitTrials);
         // The nodes probably talk to the same peers and stores in the official test.
-        announceHarder(harderTests.trials(latestTranscript));
+        schedule.announce(harderTests.trials(latestTranscript));
       }
       Outcome outcome = await(trial);
       if (outcome.hasFailed()) {
@@ -265,11 +262,6 @@ public final class LadderClimb {
         harderFailures.stream().map(Outcome::trial).map(harderTests::withoutHardship).toList());
   }
 
-  private void announceHarder(List<Trial> trials) {
-    trials.forEach(trial -> announcedHarderTests.add(trial.description()));
-    schedule.announce(trials);
-  }
-
   /**
    * Distinguishes nodes that rely on the official number of nodes, as they may, from nodes with a
    * rare bug. Only the former have the same anomaly with another seed.
@@ -283,8 +275,7 @@ public final class LadderClimb {
             .toList();
     for (Trial trial : trials) {
       try {
-        unconfirmedRuns.confirm(
-            awaitOnce(new Trial(trial.description(), trial.test(), trial.seed() + 1)));
+        unconfirmedRuns.confirm(awaitOnce(trial.withSeed(trial.seed() + 1)));
       } catch (UserError noVerdict) {
         Tasks.throwIfCanceled(); // Otherwise, the first run simply stays unconfirmed.
       }
@@ -297,7 +288,7 @@ public final class LadderClimb {
     return unconfirmedRuns.list().stream()
         .filter(outcome -> BusyMachine.hasWrongData(outcome.run()))
         .filter(outcome -> !ladder.hasFewerNodes(outcome.trial()))
-        .filter(outcome -> !announcedHarderTests.contains(outcome.trial().description()))
+        .filter(outcome -> !outcome.trial().kind().isHarder())
         .findFirst();
   }
 
@@ -324,23 +315,23 @@ public final class LadderClimb {
    */
   private List<Outcome> findFailureOfEachTest(List<Trial> trials) throws IOException {
     List<Outcome> failures = new ArrayList<>();
-    Set<String> endedTests = new HashSet<>();
-    announceHarder(trials);
+    Set<TrialKind> endedTests = EnumSet.noneOf(TrialKind.class);
+    schedule.announce(trials);
     for (Trial trial : trials) {
-      if (endedTests.contains(trial.description())) {
+      if (endedTests.contains(trial.kind())) {
         continue;
       }
       try {
         Outcome outcome = await(trial);
         if (outcome.hasFailed()) {
           failures.add(outcome);
-          endedTests.add(trial.description());
+          endedTests.add(trial.kind());
         } else {
           result.noteWeakness(outcome);
         }
       } catch (UserError e) {
         result.noteNoVerdict(trial.description(), e);
-        endedTests.add(trial.description());
+        endedTests.add(trial.kind());
       }
     }
     return failures;

@@ -52,7 +52,7 @@ final class Pursuit {
     OfficialTest test = seen.test().but().nodeCount(officialNodeCount).build();
     int count = Math.min(MAX_RUNS, MAX_NODES / officialNodeCount);
     return LongStream.range(FIRST_SEED, FIRST_SEED + count)
-        .mapToObj(seed -> new Trial(seen.description(), test, seed))
+        .mapToObj(seen.withTest(test)::withSeed)
         .toList();
   }
 }

@@ -46,10 +46,11 @@ record RandomIds(Outcome official, IdSpace space) {
     OfficialTest.Builder test =
         first.test().but().nemesis(List.of()).availability(Optional.of("0"));
     if (space.idCountFor(LIKELY_DUPLICATES) > maxIds) {
-      return new Trial(Ladder.SMALL, test.timeLimit(1).build(), first.seed() + 1);
+      return Trial.small(test.timeLimit(1).build(), first.seed() + 1);
     }
     double idCount = Math.min(maxIds, space.idCountFor(INTENDED_DUPLICATES));
     return new Trial(
+        TrialKind.MORE_IDS,
         "a test with more IDs",
         test.concurrency(CLIENTS).rate(RATE).timeLimit((int) Math.ceil(idCount / RATE)).build(),
         first.seed() + 1);

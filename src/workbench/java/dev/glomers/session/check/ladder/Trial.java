@@ -25,7 +25,11 @@ import java.util.stream.LongStream;
  *
  * @param description names the test for the user, such as {@code a test with message loss}
  */
-record Trial(String description, OfficialTest test, long seed) {
+record Trial(TrialKind kind, String description, OfficialTest test, long seed) {
+  static Trial small(OfficialTest test, long seed) {
+    return new Trial(TrialKind.SMALL, "a small test", test, seed);
+  }
+
   /** Returns whether this trial interrupts the threads of its nodes. */
   boolean looksForRace() {
     return test.nemesis().stream().anyMatch(id -> Fault.withId(id).orElseThrow().preemptsThreads());
@@ -41,16 +45,23 @@ record Trial(String description, OfficialTest test, long seed) {
   }
 
   /** Returns the trials of one test with the seeds from 1 to {@code count}. */
-  static List<Trial> withSeeds(String description, OfficialTest test, int count) {
+  static List<Trial> withSeeds(TrialKind kind, String description, OfficialTest test, int count) {
     return LongStream.rangeClosed(1, count)
-        .mapToObj(seed -> new Trial(description, test, seed))
+        .mapToObj(seed -> new Trial(kind, description, test, seed))
         .toList();
   }
 
   /** Returns the beginning of this trial, which is the whole trial if that is no longer. */
   Trial lasting(int seconds) {
-    return new Trial(
-        description, test.but().timeLimit(Math.min(seconds, test.timeLimit())).build(), seed);
+    return withTest(test.but().timeLimit(Math.min(seconds, test.timeLimit())).build());
+  }
+
+  Trial withTest(OfficialTest changed) {
+    return new Trial(kind, description, changed, seed);
+  }
+
+  Trial withSeed(long changed) {
+    return new Trial(kind, description, test, changed);
   }
 
   /** What a run of real processes leaves behind for the report on its failure. */

@@ -75,7 +75,7 @@ final class TrialJudge {
     if (run.valid() || !hadBacklog || BusyMachine.hasWrongData(run) || !mayOnlyBeSlow(run)) {
       return Optional.empty();
     }
-    return Optional.of(new Trial(trial.description(), withBacklogTime(trial.test()), trial.seed()));
+    return Optional.of(trial.withTest(withBacklogTime(trial.test())));
   }
 
   private static OfficialTest withBacklogTime(OfficialTest test) {

@@ -248,7 +248,7 @@ final class TrialRunner implements AutoCloseable {
     if (busyLoop.isEmpty()) {
       Simulation stormy = simulationOf(trial.test());
       StormProbe probe = StormProbe.run(stormy, trial.seed(), CANCELLATION);
-      Trial probed = new Trial(trial.description(), probe.test, trial.seed());
+      Trial probed = trial.withTest(probe.test);
       Function<Run, Outcome> toOutcome =
           run -> Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
       Optional<Run> growth = probe.findUnboundedGrowth(stormy, CANCELLATION);

@@ -23,12 +23,12 @@ import java.util.Set;
  */
 final class UnconfirmedRuns {
   /** A kind of anomaly that a judged run of a test had. */
-  private record Confirmation(String description, int nodeCount, String kind) {
+  private record Confirmation(TrialKind test, int nodeCount, String anomalyKind) {
     /** A smaller cluster confirms nothing about a larger one, because it may fail by its size. */
     boolean covers(Trial trial, Anomaly anomaly) {
-      return description.equals(trial.description())
+      return test == trial.kind()
           && nodeCount >= trial.test().nodeCount()
-          && kind.equals(anomaly.kind());
+          && anomalyKind.equals(anomaly.kind());
     }
   }
 
@@ -64,8 +64,7 @@ final class UnconfirmedRuns {
   synchronized void confirm(Outcome judged) {
     Trial trial = judged.trial();
     for (Anomaly anomaly : judged.run().anomalies()) {
-      confirmations.add(
-          new Confirmation(trial.description(), trial.test().nodeCount(), anomaly.kind()));
+      confirmations.add(new Confirmation(trial.kind(), trial.test().nodeCount(), anomaly.kind()));
     }
     removeConfirmedAnomalies();
   }
