@@ -155,6 +155,14 @@ public final class Ladder {
     return List.copyOf(trials);
   }
 
+  /**
+   * Returns the long partition of real processes, for which they need as long as for the official
+   * test. The simulator's small tests include it.
+   */
+  List<Trial> longPartition() {
+    return isSimulated ? List.of() : conditions().longPartition();
+  }
+
   Conditions conditions() {
     return new Conditions(lastOfficialTest(), isSimulated, canBePreempted);
   }

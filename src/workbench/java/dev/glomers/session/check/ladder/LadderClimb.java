@@ -1,7 +1,5 @@
 package dev.glomers.session.check.ladder;
 
-import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.check.ladder.Trial.Outcome;
@@ -20,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Runs the {@link Ladder} of one part until a test fails. A weakness is only noted, because a later
- * test may still fail. One instance checks its part once.
+ * Decides the verdict of one part, by judging the tests of its {@link Ladder} until a test fails. A
+ * weakness is only noted, because a later test may still fail. One instance checks its part once.
  *
  * <p>Wrong or missing data always shows in the result. A run that remains among the {@link
  * UnconfirmedRuns} fails the part if no delay can explain its data and the official test could have
@@ -30,7 +28,7 @@ import java.util.Set;
 public final class LadderClimb {
   private final Part part;
   private final TrialRunner runner;
-  private final TrialSchedule schedule;
+  private final TrialPlanner planner;
   private final ResultBuilder result;
   private final Ladder ladder;
   private final HarderTests harderTests;
@@ -45,16 +43,12 @@ public final class LadderClimb {
 
   private final UnconfirmedRuns unconfirmedRuns;
 
-  /** The messages of the trial that was judged last. */
-  private Transcript latestTranscript = new Transcript();
-
   LadderClimb(
       Part part,
       TrialRunner runner,
       TrialSchedule schedule,
       FailureExplainer explainer,
       Duration searchTime) {
-    this.schedule = schedule;
     this.part = part;
     this.runner = runner;
     result = new ResultBuilder(part, runner, explainer);
@@ -62,6 +56,7 @@ public final class LadderClimb {
     unconfirmedRuns = runner.unconfirmedRuns();
     harderTests = new HarderTests(ladder);
     search = new Search(ladder, runner.searchBudget(), searchTime);
+    planner = new TrialPlanner(runner, schedule, search);
   }
 
   /**
@@ -91,9 +86,8 @@ public final class LadderClimb {
    */
   PartResult climb() throws IOException {
     Optional<Outcome> failure;
-    try (Progress bar = Progress.start(part.name())) {
-      bar.follow(runner.progress()::position);
-      failure = findFailure();
+    try {
+      failure = runner.progress().showDuring(part.name(), this::findFailure);
     } catch (UserError noVerdict) {
       Tasks.throwIfCanceled();
       failure = Optional.of(endRunsAndFindWrongData().orElseThrow(() -> noVerdict));
@@ -104,13 +98,12 @@ public final class LadderClimb {
   }
 
   private Optional<Outcome> findFailure() throws IOException {
-    expectTrials();
     Optional<Outcome> failure = runSmallTests();
     if (failure.isEmpty()) {
       failure = runOfficialTests();
     }
     if (failure.isEmpty()) {
-      failure = findFirstFailure(longPartition());
+      failure = findFirstFailure(ladder.longPartition());
     }
     if (failure.isEmpty()) {
       failure = pursueSmallTest();
@@ -134,58 +127,17 @@ public final class LadderClimb {
     return failure;
   }
 
-  /** Tells the progress bar the trials that a passing part needs, as far as they are known. */
-  private void expectTrials() {
-    PartProgress progress = runner.progress();
-    progress.expect(ladder.small());
-    for (Trial trial : ladder.official()) {
-      if (ladder.limitsLatency(trial)) {
-        progress.expectAfterwards(List.of(trial));
-        progress.expectAfterwards(List.of());
-      }
-    }
-    progress.expect(ladder.official());
-    progress.expect(longPartition());
-    progress.expect(harderTests.trials(latestTranscript));
-  }
-
-  /**
-   * The simulator's small tests include the long partition, for which real processes need as long
-   * as for the official test.
-   */
-  private List<Trial> longPartition() {
-    return runner.isSimulated() ? List.of() : ladder.conditions().longPartition();
-  }
-
   private Optional<Outcome> runSmallTests() throws IOException {
-    // Trials start in this order. The first gives the quickest failure, and the official ones last
-    // longest.
-    schedule.announce(ladder.small().subList(0, 1));
-    boolean mayRunBeside = ladder.official().stream().noneMatch(ladder::limitsLatency);
-    if (mayRunBeside) {
-      schedule.announce(ladder.official());
-      schedule.announce(longPartition());
-    }
-    schedule.announce(ladder.small());
-    if (mayRunBeside) {
-      schedule.announce(ladder.furtherOfficial());
-    }
+    planner.beforeSmallTests();
     Optional<Outcome> failure = findFirstFailure(ladder.small());
     pursuitTrials = runner.pursuit().trials();
-    runner.progress().expect(pursuitTrials);
-    runner.progress().expect(harderTests.trials(latestTranscript));
+    planner.afterSmallTests(pursuitTrials);
     return failure;
   }
 
   private Optional<Outcome> runOfficialTests() throws IOException {
     for (Trial trial : ladder.official()) {
-      if (!ladder.limitsLatency(trial)) {
-        schedule.announce(List.of(trial));
-        schedule.announce(longPartition());
-        schedule.announceFullRuns(pursuitTrials);
-        // The nodes probably talk to the same peers and stores in the official test.
-        schedule.announce(harderTests.trials(latestTranscript));
-      }
+      planner.beforeOfficialTest(trial, pursuitTrials);
       Outcome outcome = await(trial);
       if (outcome.hasFailed()) {
         return Optional.of(outcome);
@@ -194,7 +146,7 @@ public final class LadderClimb {
       official.add(outcome);
     }
     result.noteCaveats(official);
-    schedule.announceFullRuns(pursuitTrials);
+    planner.afterOfficialTests(pursuitTrials);
     return Optional.empty();
   }
 
@@ -284,7 +236,7 @@ public final class LadderClimb {
 
   /** Stops all trials, and returns an unconfirmed run that fails the part by itself. */
   private Optional<Outcome> endRunsAndFindWrongData() {
-    schedule.close();
+    planner.endRemainingTrials();
     return unconfirmedRuns.list().stream()
         .filter(outcome -> BusyMachine.hasWrongData(outcome.run()))
         .filter(outcome -> !ladder.hasFewerNodes(outcome.trial()))
@@ -302,7 +254,7 @@ public final class LadderClimb {
       if (trials.isEmpty()) {
         break;
       }
-      schedule.announce(trials);
+      planner.beforeTrials(trials);
       failure = findFirstFailure(trials);
     }
     search.end();
@@ -316,7 +268,7 @@ public final class LadderClimb {
   private List<Outcome> findFailureOfEachTest(List<Trial> trials) throws IOException {
     List<Outcome> failures = new ArrayList<>();
     Set<TrialKind> endedTests = EnumSet.noneOf(TrialKind.class);
-    schedule.announce(trials);
+    planner.beforeTrials(trials);
     for (Trial trial : trials) {
       if (endedTests.contains(trial.kind())) {
         continue;
@@ -410,9 +362,7 @@ public final class LadderClimb {
   }
 
   private Outcome awaitOnce(Trial trial) throws IOException {
-    runner.progress().await(trial, search.workLeft(), search.extraTimeLeft());
-    Outcome outcome = schedule.await(trial);
-    latestTranscript = outcome.transcript();
+    Outcome outcome = planner.await(trial);
     search.count(outcome);
     result.noteHandlerFailures(outcome);
     return outcome;

@@ -5,6 +5,7 @@ import dev.glomers.session.RunProgress;
 import dev.glomers.session.TestPool;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,6 +63,32 @@ final class PartProgress {
     startNanos = nanoTime.getAsLong();
     searchEndNanos = startNanos;
     stages.add(new LinkedHashSet<>());
+  }
+
+  /** The work that runs the trials of a part. */
+  interface Work<T> {
+    T run() throws IOException;
+  }
+
+  /** Shows the bar under a title for as long as the work lasts. */
+  <T> T showDuring(String title, Work<T> work) throws IOException {
+    try (Progress bar = Progress.start(title)) {
+      bar.follow(this::position);
+      return work.run();
+    }
+  }
+
+  /** Adds the trials of a ladder. A trial that is judged by its latency has a stage to itself. */
+  synchronized void expectLadder(Ladder ladder) {
+    expect(ladder.small());
+    for (Trial trial : ladder.official()) {
+      if (ladder.limitsLatency(trial)) {
+        expectAfterwards(List.of(trial));
+        expectAfterwards(List.of());
+      }
+    }
+    expect(ladder.official());
+    expect(ladder.longPartition());
   }
 
   /** Adds trials to the last stage, unless they are in an earlier one. */

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Decides when the trials of one part run. The {@link LadderClimb} announces the trials that it
- * will probably need, and then asks for their outcomes in the order in which it judges them.
+ * Decides when the trials of one part run. The {@link TrialPlanner} announces the trials that the
+ * verdict will probably need, and then asks for their outcomes one by one.
  */
 interface TrialSchedule extends AutoCloseable {
   /** Allows some trials to begin. A trial that has been announced before does not run again. */

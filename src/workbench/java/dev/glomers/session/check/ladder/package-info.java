@@ -7,11 +7,11 @@
  * HarderTests} lists those that go beyond the official test.
  *
  * <p>{@link dev.glomers.session.check.ladder.LadderClimb} goes through these trials until one
- * fails. A {@code TrialSchedule} decides when each trial starts, the {@code TrialRunner} runs it,
- * and the {@code TrialJudge} decides which of its anomalies count. {@code UnconfirmedRuns} keeps
- * each run with wrong or missing data that a repetition has replaced. {@code Pursuit} and {@code
- * RandomIds} ask for more runs if an earlier run hints at a rare bug. The {@code ResultBuilder}
- * collects the weaknesses, and its {@code FailureExplainer} then makes a {@code Finding} of a
- * failure or a weakness.
+ * fails. The {@code TrialPlanner} looks ahead, a {@code TrialSchedule} decides when each trial
+ * starts, the {@code TrialRunner} runs it, and the {@code TrialJudge} decides which of its
+ * anomalies count. {@code UnconfirmedRuns} keeps each run with wrong or missing data that a
+ * repetition has replaced. {@code Pursuit} and {@code RandomIds} ask for more runs if an earlier
+ * run hints at a rare bug. The {@code ResultBuilder} collects the weaknesses, and its {@code
+ * FailureExplainer} then makes a {@code Finding} of a failure or a weakness.
  */
 package dev.glomers.session.check.ladder;
