@@ -152,6 +152,10 @@ final class Execution {
     finalOperationsLimitNanos = OptionalLong.of(limitNanos);
   }
 
+  void limitEventsPerSecond(long limit) {
+    world.stormGuard().limitEventsPerSecond(limit);
+  }
+
   void provokeWeaknesses() {
     clients.workload().provokeWeaknesses();
   }

@@ -67,6 +67,8 @@ public final class Simulation {
   /** How long the final operations may take before the clients start no more. */
   private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
 
+  private OptionalLong maxEventsPerSecond = OptionalLong.empty();
+
   private boolean provokesWeaknesses;
 
   /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
@@ -210,6 +212,14 @@ public final class Simulation {
   }
 
   /**
+   * Returns a copy whose runs end with the anomaly {@code storm} once one second has more messages
+   * between servers, or more events in Java nodes, than a limit. This can stop correct nodes too.
+   */
+  public Simulation limitingEventsPerSecond(int limit) {
+    return modifiedCopy(copy -> copy.maxEventsPerSecond = OptionalLong.of(limit));
+  }
+
+  /**
    * Returns a copy whose clients end with probes that provoke a weakness, such as a commit of a
    * lower offset. No command can repeat such a run, so this suits real processes.
    */
@@ -265,8 +275,11 @@ public final class Simulation {
   }
 
   /**
-   * Runs the test with one seed, and returns the result of all checks.
+   * Runs the test with one seed, and returns the result of all checks. If an endless loop of
+   * messages or timers keeps Java nodes from reaching the time limit, the run ends with the anomaly
+   * {@code storm}.
    *
+   * @throws java.util.concurrent.CancellationException if the calling thread is interrupted
    * @throws dev.glomers.simulation.world.CannotSimulateException if the run has no verdict, because
    *     the nodes use something that the simulator does not control, such as another thread
    */
@@ -310,6 +323,7 @@ public final class Simulation {
     // Events with equal times run in the order of scheduling, so the stop has to come first.
     stopTimeNanos.ifPresent(execution::stopAfter);
     finalOperationsLimitNanos.ifPresent(execution::limitFinalOperations);
+    maxEventsPerSecond.ifPresent(execution::limitEventsPerSecond);
     if (provokesWeaknesses) {
       execution.provokeWeaknesses();
     }
@@ -359,6 +373,7 @@ public final class Simulation {
     copy.director = director;
     copy.stopTimeNanos = stopTimeNanos;
     copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
+    copy.maxEventsPerSecond = maxEventsPerSecond;
     copy.provokesWeaknesses = provokesWeaknesses;
     copy.endsRunEarly = endsRunEarly;
     return copy;

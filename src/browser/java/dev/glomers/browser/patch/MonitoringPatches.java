@@ -4,6 +4,7 @@ import dev.glomers.runtime.SwallowedErrors;
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.world.StallMonitor;
+import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Notice;
 import io.quarkus.logging.Log;
 import java.util.List;
@@ -27,6 +28,10 @@ public final class MonitoringPatches {
           Notice.class.getName());
 
   private MonitoringPatches() {}
+
+  /** No other thread exists that could interrupt a run. */
+  @Patch(Tasks.class)
+  public static void throwIfCanceled() {}
 
   @Patch(NodeLog.class)
   public static Map<String, Object> replaceMdc(Map<String, Object> contents) {

@@ -179,6 +179,10 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
       @Nullable Path saveFile,
       Optional<SavedModule> module,
       Consumer<Supplier<FailureReport>> preview) {
+    if (sweep.gravestAnomaly().filter(CommonAnomalies.STORM::matches).isPresent()) {
+      // Every run that shows a storm has a million events, which are too many to record.
+      return FailureReport.of(sweep, sweep.explainWithoutMessages());
+    }
     Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
     Optional<FailureReport> unrepeatable = explainIfUnrepeatable(sweep::explainWithoutMessages);
     if (unrepeatable.isPresent()) {

@@ -204,7 +204,7 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("storm", BROKEN_PROTOCOL, AT_THE_END)
           .meaning(
-              "Simulated nodes pass messages on without end, and their traffic grows without bound. Only `glomers check` reports this kind.")
+              "Simulated nodes pass messages on without end, and their traffic grows without bound. Outside `glomers check`, this kind also covers a `busy-loop` that stops the virtual clock.")
           .basis(
               new Requirement(
                   Source.maelstromCode("net.clj").byInference(),

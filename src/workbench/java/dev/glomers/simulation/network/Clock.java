@@ -1,6 +1,7 @@
 package dev.glomers.simulation.network;
 
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
+import dev.glomers.support.concurrent.Tasks;
 import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -8,7 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * The virtual clock and event loop of a run. Everything that happens in a run is an action that
- * this clock executes, one at a time, on the simulation's thread.
+ * this clock executes, one at a time, on the simulation's thread. An interrupt of that thread ends
+ * the run before its next event.
  *
  * <p>Times are nanoseconds since the start of the run. Virtual time jumps from one event to the
  * next, so waiting costs nothing. The subclass {@link RealClock} waits in real time.
@@ -53,6 +55,11 @@ public class Clock {
     action.accept(computation.get());
   }
 
+  /** Returns the number of actions that are waiting to run. */
+  public final int scheduledCount() {
+    return events.size();
+  }
+
   /** Runs all events that are due before {@code endNanos}, and advances the clock to that time. */
   public final void runUntil(long endNanos) {
     boolean reachedEnd = false;
@@ -93,6 +100,7 @@ public class Clock {
   }
 
   private void runWhenDue(ScheduledEvent event) {
+    Tasks.throwIfCanceled();
     if (waitUntil(event.timeNanos())) {
       events.removeFirst();
       event.action().run();

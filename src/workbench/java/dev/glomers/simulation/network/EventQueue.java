@@ -29,6 +29,10 @@ public final class EventQueue {
     return event;
   }
 
+  int size() {
+    return size;
+  }
+
   /** Returns the earliest event without removing it, or null if the queue is empty. */
   @Nullable ScheduledEvent peek() {
     return size == 0 ? null : heap[0];

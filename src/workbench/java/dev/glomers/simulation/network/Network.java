@@ -290,6 +290,11 @@ public final class Network {
     return Math.max(0, latestDueNanos - clock.nowNanos());
   }
 
+  /** Returns the number of packets that have been neither delivered nor dropped yet. */
+  public long inFlightCount() {
+    return packetCount - deliveredPacketCount - droppedPacketCount;
+  }
+
   /** Returns the number of messages sent so far, including those that were lost. */
   public long messageCount() {
     return messageCount;

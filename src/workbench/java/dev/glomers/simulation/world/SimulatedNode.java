@@ -232,6 +232,7 @@ public final class SimulatedNode extends ServerNode {
   private void checkAndTrace(NodeEvent event) {
     world.invariantChecker().check(id(), runtime(), event);
     world.trace().handled(nowNanos(), id(), runtime()::displayedState);
+    world.stormGuard().afterEvent(id(), event);
   }
 
   @Override

@@ -36,6 +36,7 @@ public final class World {
   private final ProtocolMonitor protocolMonitor;
   private final InvariantChecker invariantChecker;
   private final EventRunner eventRunner;
+  private final StormGuard stormGuard;
   private final List<String> runtimeLogLines = new ArrayList<>();
   private final List<String> challengeLogLines = new ArrayList<>();
   private int nextClientNumber;
@@ -60,6 +61,7 @@ public final class World {
     this.nodeIds = nodeIds;
     eventRunner = new EventRunner(clock);
     network = new Network(clock, latency, faults, random, trace);
+    stormGuard = new StormGuard(clock, network, nodeIds.size());
     protocolMonitor = new ProtocolMonitor(clock, trace, nodeIds.size());
     invariantChecker = new InvariantChecker(clock, coverage, this::checkOwnInvariants);
   }
@@ -123,6 +125,10 @@ public final class World {
     return invariantChecker;
   }
 
+  public StormGuard stormGuard() {
+    return stormGuard;
+  }
+
   public EventRunner eventRunner() {
     return eventRunner;
   }
@@ -145,6 +151,7 @@ public final class World {
   /** Records a packet's delivery in the trace. A receiver calls this before handling the packet. */
   public void delivered(Packet packet) {
     trace.delivered(nowNanos(), packet);
+    stormGuard.beforeDelivery(packet);
   }
 
   /**

@@ -10,7 +10,6 @@ import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.network.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +65,7 @@ class StormProbeTest {
         Simulation.of(
             Parts.find().get("3b").tests().get(0),
             node -> new Relayer(node.bus(), node.scheduler(), hops, messagesPerTick));
-    return StormProbe.run(simulation, 1, Trace.NONE).findUnboundedGrowth(simulation, Trace.NONE);
+    return StormProbe.run(simulation, 1).findUnboundedGrowth(simulation);
   }
 
   @Test

@@ -87,8 +87,8 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   }
 
   /**
-   * The command {@code simulate} has no defense against a loop. No other command looks at the space
-   * of the IDs, or provokes real processes with a lower commit.
+   * The command {@code simulate} does not show the messages of a loop. No other command looks at
+   * the space of the IDs, or provokes real processes with a lower commit.
    */
   private boolean canCommandShow(Outcome outcome) {
     boolean mayBeProvoked =
@@ -96,7 +96,7 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
             && runner.ladder().isOfficial(outcome.trial())
             && !outcome.hasFailed()
             && outcome.run().gravestAnomaly().kind().equals("commit-went-back");
-    return !StormGuard.hasEnded(outcome.run())
+    return !StormProbe.endedInStorm(outcome.run())
         && runner.busyLoop().isEmpty()
         && !mayBeProvoked
         && outcome.run().anomalies().stream().noneMatch(UniqueIdsChecker.SMALL_ID_SPACE::matches);

@@ -7,7 +7,6 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ final class StormProbe {
     }
   }
 
-  private StormProbe(Simulation stormy, long seed, int seconds, Trace listener) {
+  private StormProbe(Simulation stormy, long seed, int seconds) {
     OfficialTest original = stormy.test();
     test =
         original
@@ -65,8 +64,9 @@ final class StormProbe {
             .rate(Math.min(RATE, original.rate()))
             .timeLimit(seconds)
             .build();
-    Trace trace = Trace.all(listener, transcript, new StormGuard(MAX_MESSAGES_PER_SECOND));
-    recorded = new RecordedRun(stormy.testing(test).withOrigins().run(seed, trace), transcript);
+    Simulation simulation =
+        stormy.testing(test).withOrigins().limitingEventsPerSecond(MAX_MESSAGES_PER_SECOND);
+    recorded = new RecordedRun(simulation.run(seed, transcript), transcript);
     depths = new int[recorded.messages().size()];
     for (RecordedMessage message : recorded.messages()) {
       int depthOfCause = recorded.causeOf(message).map(this::depthOf).orElse(0);
@@ -74,19 +74,23 @@ final class StormProbe {
     }
   }
 
-  /** Probes the nodes of a simulation that a {@link StormGuard} has ended. */
-  static StormProbe run(Simulation stormy, long seed, Trace listener) {
-    return new StormProbe(stormy, seed, SHORT_SECONDS, listener);
+  static boolean endedInStorm(Run run) {
+    return run.anomalies().stream().anyMatch(CommonAnomalies.STORM::matches);
+  }
+
+  /** Probes the nodes of a simulation that has ended in a storm. */
+  static StormProbe run(Simulation stormy, long seed) {
+    return new StormProbe(stormy, seed, SHORT_SECONDS);
   }
 
   /**
    * Returns this probe's run with the anomaly {@link CommonAnomalies#STORM}, if the traffic grows
    * without bound. Either the messages multiply, or more requests leave more loops behind.
    */
-  Optional<Run> findUnboundedGrowth(Simulation stormy, Trace listener) {
+  Optional<Run> findUnboundedGrowth(Simulation stormy) {
     Run run = recorded.run();
     String growth;
-    if (StormGuard.hasEnded(run)) {
+    if (endedInStorm(run)) {
       // Heavy traffic from timers is bounded, even if a few other messages are forwarded.
       if (2 * countMessagesAtEnd(FORWARDED_DEPTH) < countMessagesAtEnd(/* minDepth= */ 1)) {
         return Optional.empty();
@@ -99,9 +103,8 @@ final class StormProbe {
       if (few == 0) {
         return Optional.empty();
       }
-      StormProbe longer = new StormProbe(stormy, run.seed(), LONG_SECONDS, listener);
-      if (!StormGuard.hasEnded(longer.recorded.run())
-          && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
+      StormProbe longer = new StormProbe(stormy, run.seed(), LONG_SECONDS);
+      if (!endedInStorm(longer.recorded.run()) && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
         return Optional.empty();
       }
       growth = "further requests start further loops";

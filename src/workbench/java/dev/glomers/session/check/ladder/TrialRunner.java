@@ -19,7 +19,6 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
-import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.SavedModule;
@@ -27,7 +26,6 @@ import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
-import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
@@ -51,14 +49,14 @@ final class TrialRunner implements AutoCloseable {
   /** Gives the messages of a bounded loop enough time that the virtual clock gets on. */
   private static final int JITTER_OF_LOOPS_MILLIS = 40;
 
-  /** Ends a run at its next message once the run's thread has been interrupted. */
-  private static final Trace CANCELLATION =
-      new Trace() {
-        @Override
-        public void sent(long timeNanos, Packet packet) {
-          Tasks.throwIfCanceled();
-        }
-      };
+  /** Flooding 25 nodes in part 3d needs a third of this. Real processes can take over. */
+  private static final int STORM_LIMIT_FOR_SMALL_TESTS = 15_000;
+
+  /** This is just below the simulator's own limit for a module, which names no line. */
+  private static final int STORM_LIMIT_FOR_MODULES = 90_000;
+
+  /** Sending each value over all links between 25 nodes needs a third of this. */
+  private static final int STORM_LIMIT_FOR_BEANS = 200_000;
 
   private final TestSpec spec;
   private final Part part;
@@ -210,8 +208,8 @@ final class TrialRunner implements AutoCloseable {
   private Outcome runSimulated(Trial trial, Trace listener, boolean mayEndEarly)
       throws IOException {
     Transcript transcript = new Transcript();
-    Run run = simulate(trial, Trace.all(CANCELLATION, transcript, listener), mayEndEarly);
-    if (StormGuard.hasEnded(run)) {
+    Run run = simulate(trial, Trace.all(transcript, listener), mayEndEarly);
+    if (StormProbe.endedInStorm(run)) {
       return judgeStorm(trial, listener);
     }
     if (run.endedEarlyAt().isPresent()) {
@@ -247,11 +245,11 @@ final class TrialRunner implements AutoCloseable {
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
     if (busyLoop.isEmpty()) {
       Simulation stormy = simulationOf(trial.test());
-      StormProbe probe = StormProbe.run(stormy, trial.seed(), CANCELLATION);
+      StormProbe probe = StormProbe.run(stormy, trial.seed());
       Trial probed = trial.withTest(probe.test);
       Function<Run, Outcome> toOutcome =
           run -> Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
-      Optional<Run> growth = probe.findUnboundedGrowth(stormy, CANCELLATION);
+      Optional<Run> growth = probe.findUnboundedGrowth(stormy);
       if (growth.isPresent()) {
         return toOutcome.apply(growth.get());
       }
@@ -270,14 +268,14 @@ final class TrialRunner implements AutoCloseable {
     if (busyLoop.isPresent()) {
       test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
     }
-    Simulation simulation = simulationOf(test);
+    Simulation simulation = simulationOf(test).limitingEventsPerSecond(stormLimit(trial));
     if (mayEndEarly) {
       simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
     }
     // Real processes can take over only if there is source code to build them from.
     UserProgram program = spec.program();
     Trace pollingGuard = program != null && program.isSource() ? new PollingGuard() : Trace.NONE;
-    Trace guarded = Trace.all(trace, new StormGuard(stormLimit(trial)), pollingGuard);
+    Trace guarded = Trace.all(trace, pollingGuard);
     Run run = simulation.run(trial.seed(), guarded);
     if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
       return run;
@@ -296,13 +294,13 @@ final class TrialRunner implements AutoCloseable {
   private int stormLimit(Trial trial) {
     UserProgram program = spec.program();
     if (program == null) {
-      return StormGuard.LIMIT_FOR_BEANS;
+      return STORM_LIMIT_FOR_BEANS;
     }
     boolean isCheap =
         program.isSource()
             && ladder.small().contains(trial)
             && !ladder.conditions().firstRound().contains(trial);
-    return isCheap ? StormGuard.LIMIT_FOR_SMALL_TESTS : StormGuard.LIMIT_FOR_MODULES;
+    return isCheap ? STORM_LIMIT_FOR_SMALL_TESTS : STORM_LIMIT_FOR_MODULES;
   }
 
   /** A real run cannot be repeated, so all that a report may need is recorded at once. */
@@ -314,7 +312,7 @@ final class TrialRunner implements AutoCloseable {
       throws IOException {
     Transcript transcript = new Transcript();
     Sweep sweep = newSweep(trial.test());
-    Trace trace = Trace.all(CANCELLATION, transcript, listener);
+    Trace trace = Trace.all(transcript, listener);
     Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
     Path logDirectory = scope.newDirectory();
     Run run;
