@@ -4,8 +4,9 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.workload.Findings;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Collects the nodes' violations of Maelstrom's protocol, and tracks which nodes are silenced.
@@ -21,7 +22,9 @@ public final class ProtocolMonitor {
 
   private final Findings findings = new Findings();
 
-  private final Set<String> silencedNodes = new HashSet<>();
+  /** Maps each silenced node to the violation that silenced it. */
+  private final Map<String, ProtocolViolation> silencedNodes = new HashMap<>();
+
   private boolean workloadStarted;
   private boolean hasRejectedReplyThatMaelstromAccepts;
 
@@ -75,10 +78,11 @@ public final class ProtocolMonitor {
    */
   void silence(ProtocolViolation violation, boolean initialized) {
     String node = violation.node();
-    if (!silencedNodes.add(node)) {
+    if (isSilenced(node)) {
       return;
     }
     ProtocolViolation silenced = new ProtocolViolation.Silenced(clock.nowNanos(), violation);
+    silencedNodes.put(node, silenced);
     trace.logged(clock.nowNanos(), node, silenced.description());
     report(silenced);
     if (!workloadStarted && !initialized) {
@@ -88,8 +92,12 @@ public final class ProtocolMonitor {
     }
   }
 
+  Optional<ProtocolViolation> causeOfSilence(String node) {
+    return Optional.ofNullable(silencedNodes.get(node));
+  }
+
   boolean isSilenced(String node) {
-    return silencedNodes.contains(node);
+    return silencedNodes.containsKey(node);
   }
 
   /** Returns whether at least one node is currently silenced. */

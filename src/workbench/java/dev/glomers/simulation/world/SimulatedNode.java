@@ -14,6 +14,7 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.SwallowedErrors;
 import dev.glomers.runtime.Transport;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -66,6 +68,9 @@ public final class SimulatedNode extends ServerNode {
   /** The node's disk, or null if no incarnation has requested storage yet. */
   private @Nullable SimulatedDisk disk;
 
+  /** The reason why the latest incarnation refused {@code init}, or null if it did not. */
+  private @Nullable NodeBug startFailure;
+
   private Duration wallClockOffset = Duration.ZERO;
 
   /** The time at which the latest pause began, on the incarnation's monotonic clock. */
@@ -99,6 +104,7 @@ public final class SimulatedNode extends ServerNode {
 
   @Override
   protected void begin() {
+    startFailure = null;
     Incarnation started = new Incarnation(random.split());
     Messenger messenger = new Messenger(started, started);
     started.runEvent(
@@ -242,6 +248,16 @@ public final class SimulatedNode extends ServerNode {
     }
   }
 
+  /**
+   * Describes the bug that keeps the latest incarnation from serving any request, if it has one.
+   */
+  public Optional<String> describeOutage() {
+    if (startFailure != null && !runtime().isInitialized()) {
+      return Optional.of("In %s, %s.".formatted(id(), startFailure.observation()));
+    }
+    return world.protocolMonitor().causeOfSilence(id()).map(ProtocolViolation::description);
+  }
+
   /** Returns the runtime that dispatches messages to the challenge of the latest incarnation. */
   public Node runtime() {
     return Objects.requireNonNull(runtime);
@@ -318,6 +334,8 @@ public final class SimulatedNode extends ServerNode {
       boolean mayStartLater = !challengeFactory.endsOnError() || !killTimesNanos().isEmpty();
       if (bug.kind() != NodeBug.Kind.START_FAILED || !mayStartLater) {
         world.eventRunner().report(id(), bug);
+      } else {
+        startFailure = bug;
       }
     }
 
