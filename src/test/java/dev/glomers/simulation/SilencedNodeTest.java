@@ -32,6 +32,10 @@ class SilencedNodeTest {
 
   record Generate() {}
 
+  record Topology() {}
+
+  record TopologyOk() {}
+
   record LateMessage() {}
 
   /**
@@ -86,6 +90,24 @@ class SilencedNodeTest {
   void messageBeforeTheClientTimesOutIsNotALateAnswer() {
     assertThat(run("g-set", CLIENT_TIMEOUT.minusSeconds(1)).figures())
         .doesNotContainKey("late-answer");
+  }
+
+  @Test
+  void clientOfTopologyStaysOpen() {
+    NodeFactory replyingTwice =
+        collaborators ->
+            (cluster, on) ->
+                on.request(
+                    Topology.class,
+                    (client, request) -> {
+                      Runnable replyAgain =
+                          () -> collaborators.bus().send(client, new TopologyOk());
+                      collaborators.scheduler().after(Duration.ofSeconds(2), replyAgain);
+                      return new TopologyOk();
+                    });
+    OfficialTest test = OfficialTest.of("broadcast").nodeCount(1).timeLimit(3).build();
+    assertThat(Simulation.of(test, replyingTwice).run(1).anomalies())
+        .noneMatch(anomaly -> anomaly.evidence() instanceof Silenced);
   }
 
   @Test

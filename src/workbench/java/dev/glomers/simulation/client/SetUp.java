@@ -20,7 +20,10 @@ final class SetUp {
     this.connections = connections;
   }
 
-  /** Sends every node the set-up request, if the workload has one, and waits for the replies. */
+  /**
+   * Sends every node the set-up request, if the workload has one, and waits for the replies. As in
+   * Maelstrom, the clients stay open for the whole run, so they ignore a second reply.
+   */
   static SetUp run(
       Workload workload, Servers servers, Clock clock, ToLongFunction<String> delayNanos) {
     List<ClientConnection> connections =
@@ -41,9 +44,6 @@ final class SetUp {
       Throwable failure = connection.lastFailure();
       if (failure != null) {
         servers.node(connection.node()).onSetUpFailed(connection.lastRequestType(), failure);
-      }
-      if (connection.isIdle()) {
-        connection.close();
       }
     }
     return new SetUp(connections);
