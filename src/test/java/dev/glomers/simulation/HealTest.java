@@ -8,10 +8,12 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,15 @@ class HealTest {
   @ValueSource(strings = {"2", "3c", "3d", "4", "6c"})
   void healedMajorityMakesProgressAndConverges(String part) {
     assertThat(Tests.invalidRuns(simulation(part, "partition", "pause"), SEEDS)).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void nodeThatAFailedSyncHasCrashedIsIsolatedInsteadOfPaused() {
+    Part part = FixedTuning.part("lin-kv");
+    OfficialTest test =
+        part.tests().get(0).but().nemesis(List.of("failing-sync", "pause")).timeLimit(3).build();
+    assertThat(Tests.invalidRuns(Simulation.of(part, test).healing(Heal.CORE), 60)).isEmpty();
   }
 
   /** The replicated Kafka log makes an entry visible only after all nodes have responded. */

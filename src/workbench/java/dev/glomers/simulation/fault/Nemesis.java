@@ -97,6 +97,10 @@ public final class Nemesis {
         continue;
       }
       PermanentFailure failure = RandomDraws.pick(possibleFailures(id), random);
+      if (failure == PermanentFailure.PAUSED && !target.servers().node(id).isAlive()) {
+        // A disk fault has crashed the node. Isolation keeps it out of the core once it restarts.
+        failure = PermanentFailure.ISOLATED;
+      }
       switch (failure) {
         case KILLED -> target.servers().node(id).kill();
         case PAUSED -> target.servers().node(id).pause();
