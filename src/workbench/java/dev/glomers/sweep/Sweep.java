@@ -6,6 +6,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.check.Timeouts;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
@@ -53,6 +54,9 @@ public final class Sweep {
   /** The run with the lowest seed; null until a run is added. */
   private @Nullable Run firstRun;
 
+  /** The run with the lowest seed among those in which requests timed out; null if none did. */
+  private @Nullable Run firstRunWithTimeouts;
+
   private final InvalidSeeds invalidSeeds = new InvalidSeeds();
 
   /** Whether Maelstrom's own checkers are known to accept every run so far. */
@@ -93,6 +97,10 @@ public final class Sweep {
     runCount++;
     if (firstRun == null || run.seed() < firstRun.seed()) {
       firstRun = run;
+    }
+    if (run.figures().containsKey(Timeouts.FIGURE)
+        && (firstRunWithTimeouts == null || run.seed() < firstRunWithTimeouts.seed())) {
+      firstRunWithTimeouts = run;
     }
     if (!passes(run)) {
       failedCount++;
@@ -264,6 +272,11 @@ public final class Sweep {
   /** Returns the run with the lowest seed. The sweep must have at least one run. */
   public Run firstRun() {
     return Objects.requireNonNull(firstRun);
+  }
+
+  /** Returns the run with the lowest seed among those that have the figure of {@link Timeouts}. */
+  public Optional<Run> firstRunWithTimeouts() {
+    return Optional.ofNullable(firstRunWithTimeouts);
   }
 
   /** Returns the invalid seeds by the kind of their gravest anomaly, gravest first. */

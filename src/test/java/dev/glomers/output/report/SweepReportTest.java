@@ -82,6 +82,20 @@ class SweepReportTest {
     assertThat(report(ofProgram)).contains("  limit ").doesNotContain("goal");
   }
 
+  @Test
+  void timeoutsAreReportedForAnySeedOfAnyTest() {
+    String line =
+        """
+        {"test":"3d-broadcast","seed":2,"official":false,"operations":9,"server_messages":2,
+         "figures":{"timeouts":3},"anomalies":[],"replay":""}
+        """;
+    Sweep changed = new Sweep(TEST, /* official= */ false);
+    changed.add(run(1, 2, ""));
+    changed.add(SweepLine.parse(line).toRun("broadcast"));
+
+    assertThat(report(changed)).contains("3 operations timed out in seed 2");
+  }
+
   private static Run run(long seed, int messagesPerOperation, String anomalies) {
     String line =
         """

@@ -1,5 +1,6 @@
 package dev.glomers.output.report;
 
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.check.Timeouts;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.text.Phrases;
@@ -56,13 +57,7 @@ final class SweepNotes {
           .remarkOnUnenforcedLimits(sweep.testCase().part().limit())
           .ifPresent(notes::add);
     }
-    Number timeouts = sweep.firstRun().figures().get(Timeouts.FIGURE);
-    if (timeouts != null && sweep.isOfficial()) {
-      notes.add(
-          "%s timed out in seed %d, which breaks a rule of ours, but none of the challenge"
-              .formatted(
-                  Phrases.count(timeouts.longValue(), "operation"), sweep.firstRun().seed()));
-    }
+    sweep.firstRunWithTimeouts().ifPresent(run -> notes.add(describeTimeouts(run, sweep)));
     if (singlePart && sweep.runCount() == 1) {
       sweep.firstRun().log().stream()
           .findFirst()
@@ -70,5 +65,14 @@ final class SweepNotes {
     }
     notes.addAll(sweep.caveats());
     return notes;
+  }
+
+  private static String describeTimeouts(Run run, Sweep sweep) {
+    long count = run.figures().getOrDefault(Timeouts.FIGURE, 0).longValue();
+    String fact = Phrases.count(count, "operation") + " timed out in seed " + run.seed();
+    // A changed test may have faults or a load under which even a correct node times out.
+    return sweep.isOfficial()
+        ? fact + ", which breaks a rule of ours, but none of the challenge"
+        : fact;
   }
 }
