@@ -35,6 +35,12 @@ class SimulateSweepTest {
   }
 
   @Test
+  @Launch({"simulate", "1", "--swarm", "--seed", "3", "--node-count", "1", "--rate", "5"})
+  void swarmNamesOnlyTheOptionsThatItOverrides(LaunchResult result) {
+    assertThat(result.getErrorOutput()).contains("--swarm overrides --rate in each seed");
+  }
+
+  @Test
   void onlyASearchForRareStatesNamesTheUnreachedCoveragePoints(QuarkusMainLauncher launcher) {
     String sweep = "simulate 3b --time-limit 1 --seeds 2";
     assertThat(launcher.launch(sweep.split(" ")).getOutput()).doesNotContain("coverage point");

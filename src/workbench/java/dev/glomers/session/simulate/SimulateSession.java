@@ -179,11 +179,25 @@ public final class SimulateSession {
     for (Part part : parts) {
       skipIfMisconfigured(part, () -> plannedTests.addAll(TestCase.allOf(spec, part)));
     }
-    // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
-    if (!spec.has(Mode.SWARM)) {
+    if (spec.has(Mode.SWARM)) {
+      // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
+      warnOfOptionsThatSwarmOverrides();
+    } else {
       for (TestCase testCase : plannedTests) {
         SizeLimits.requireFeasible(testCase.test(), nodes.memory(testCase.part(), testCase.test()));
       }
+    }
+  }
+
+  private void warnOfOptionsThatSwarmOverrides() {
+    List<String> overridden = new ArrayList<>();
+    for (TestOption<?> option : spec.options().keySet()) {
+      if (plannedTests.stream().anyMatch(planned -> Swarm.overrides(option, planned.test()))) {
+        overridden.add("--" + option.name());
+      }
+    }
+    if (!overridden.isEmpty()) {
+      Notice.print("--swarm overrides " + String.join(", ", overridden) + " in each seed");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.glomers.simulation.search;
 import static dev.glomers.simulation.network.RandomDraws.pick;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Victims;
 import dev.glomers.simulation.network.RandomDraws;
@@ -38,6 +39,26 @@ public record Swarm(Simulation simulation, List<String> faults) {
 
   /** The time to converge is extended by this multiple of the run's mean message latency. */
   private static final int EXTRA_RECOVERY_HOPS = 40;
+
+  /** The options that {@link #of} replaces in every test. */
+  private static final List<TestOption<?>> DRAWN_OPTIONS =
+      List.of(
+          TestOption.CONCURRENCY,
+          TestOption.RATE,
+          TestOption.TIME_LIMIT,
+          TestOption.LATENCY,
+          TestOption.LATENCY_DIST,
+          TestOption.TOPOLOGY,
+          TestOption.NEMESIS_INTERVAL,
+          TestOption.VICTIMS,
+          TestOption.RECOVERY);
+
+  /** Returns whether the seeds replace the value that a test has for an option. */
+  public static boolean overrides(TestOption<?> option, OfficialTest test) {
+    boolean setsClusterSize =
+        option.equals(TestOption.NODE_COUNT) || option.equals(TestOption.NODES);
+    return setsClusterSize ? test.nodeCount() > 1 : DRAWN_OPTIONS.contains(option);
+  }
 
   /** Returns the simulation with the settings that a seed selects. Run it with the same seed. */
   public Simulation of(long seed) {
