@@ -81,6 +81,14 @@ public interface Workload {
     return startedCount == 0 ? Optional.of(nextOperation(thread, 0)) : Optional.empty();
   }
 
+  /** Returns the number of ordinary operations to which the threads' concurrent probes amount. */
+  default int probeLoad(int threadCount) {
+    return threadCount;
+  }
+
+  /** Makes a thread's probes, from an index on, no larger than the test's own operations. */
+  default void shortenProbes(int thread, int firstIndex) {}
+
   /** Adds the probes that provoke a weakness, which a run otherwise shows only by chance. */
   default void provokeWeaknesses() {}
 

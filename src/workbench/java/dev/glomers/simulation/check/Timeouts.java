@@ -53,7 +53,9 @@ public final class Timeouts {
 
   private static Stream<Operation> failuresAtRunningNodes(History history) {
     return history.operations().stream()
-        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.wasNodeDown());
+        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.wasNodeDown())
+        // A probe is retried after a timeout only if our own load may have caused it.
+        .filter(operation -> !operation.wasRetried());
   }
 
   private static long wholeSecondsOf(Operation operation) {

@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>Final operations.</b> After the faults have ended, each thread runs the workload's final
  *       operations, such as a last read, one after another.
  *   <li><b>Probes.</b> Each thread runs further operations that Maelstrom would not send. They
- *       check that the nodes can serve every type of operation again.
+ *       check that the nodes can serve every type of operation again. If their {@linkplain
+ *       ProbeBacklog backlog} explains a timeout, the thread retries alone once that backlog has
+ *       drained.
  * </ol>
  */
 public final class Clients {
@@ -107,6 +109,9 @@ public final class Clients {
 
   /** Whether the run is ending early, so that no thread may start another operation. */
   private boolean stopped;
+
+  /** The time until which probes that have timed out may keep the nodes busy. */
+  private long backlogEndNanos;
 
   public Clients(World world, Servers servers, OfficialTest test) {
     this.world = world;
@@ -184,6 +189,9 @@ public final class Clients {
     }
     awaitIdle();
     while (!threadsWaitingToRunAlone.isEmpty()) {
+      if (!stopped && clock.nowNanos() < backlogEndNanos) {
+        clock.runUntil(backlogEndNanos);
+      }
       threadsWaitingToRunAlone.remove().retryClosingOperation();
       awaitIdle();
     }
@@ -292,6 +300,9 @@ public final class Clients {
     /** How often the current final operation or probe has been retried. */
     private int retryCount;
 
+    /** Whether a probe of this thread has timed out, and the backlog was taken for the cause. */
+    private boolean wasExcused;
+
     WorkerThread(int number) {
       this.number = number;
       node = world.nodeIds().get(number % world.nodeIds().size());
@@ -344,7 +355,8 @@ public final class Clients {
     }
 
     private void replaceProcess(int newProcess) {
-      if (workload.reusesClients()) {
+      // Maelstrom sends no probes, so a late reply to a probe breaks none of its rules.
+      if (workload.reusesClients() || phase == Phase.PROBE) {
         process.connection().abandon();
       } else {
         connectionToClose = process.connection();
@@ -354,6 +366,14 @@ public final class Clients {
 
     /** Schedules a retry of a completed final operation or probe, or else the one that follows. */
     private void scheduleClosingOperationAfter(Operation completed) {
+      if (phase == Phase.PROBE && completed.timedOutAfter(workload.timeout())) {
+        if (wasExcused) {
+          // The probe ran alone, so the run is invalid, and further timeouts would only cost time.
+          stop();
+        } else if (tryRetryAfterBacklog(completed)) {
+          return;
+        }
+      }
       boolean isUnavailable = completed.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE);
       boolean isTransient = isUnavailable || completed.failedWith(ErrorCode.TXN_CONFLICT);
       boolean mayRetry =
@@ -361,6 +381,10 @@ public final class Clients {
               || (gotErrorReply(completed) && workload.isRetriedAfterAnyError(completed.request()));
       if (mayRetry && retryCount < MAX_RETRIES) {
         long backoffNanos = isTransient ? INITIAL_BACKOFF_NANOS << retryCount : 0;
+        // A race may explain the first failure, but the probe's size may explain the second.
+        if (phase == Phase.PROBE && retryCount > 0) {
+          workload.shortenProbes(number, closingIndex);
+        }
         retryCount++;
         completed.markRetried();
         boolean othersAreBusy = idleThreads.cardinality() < threadCount - 1;
@@ -377,6 +401,22 @@ public final class Clients {
       double fraction = world.random().of("pause of " + number, nextIndex).nextDouble();
       long intervalNanos = (long) (2 * fraction * workload.finalInterval().toNanos());
       clock.at(completed.invokedAtNanos() + intervalNanos, () -> startClosingOperation(nextIndex));
+    }
+
+    /** Queues a retry and returns true, if the load of the probes can explain a probe's timeout. */
+    private boolean tryRetryAfterBacklog(Operation probe) {
+      long backlogNanos =
+          ProbeBacklog.estimateNanos(history, workload.timeout(), workload.probeLoad(threadCount));
+      if (backlogNanos <= workload.timeout().toNanos()) {
+        return false;
+      }
+      wasExcused = true;
+      backlogEndNanos = Math.max(backlogEndNanos, probe.invokedAtNanos() + backlogNanos);
+      probe.markRetried();
+      workload.shortenProbes(number, closingIndex);
+      threadsWaitingToRunAlone.add(this);
+      idleThreads.set(number);
+      return true;
     }
   }
 }

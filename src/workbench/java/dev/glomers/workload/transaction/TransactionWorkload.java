@@ -36,6 +36,9 @@ public abstract class TransactionWorkload implements Workload {
   /** How often a probe has tried to write each key. */
   private final Map<Integer, Integer> closingWriteCounts = new HashMap<>();
 
+  /** The index of the first shortened probe, for each thread whose probes were shortened. */
+  private final Map<Integer, Integer> firstShortProbes = new HashMap<>();
+
   protected TransactionWorkload(WorkloadContext context, Datatype datatype) {
     this.context = context;
     this.datatype = datatype;
@@ -63,21 +66,41 @@ public abstract class TransactionWorkload implements Workload {
   @Override
   public final Optional<Record> nextProbe(int thread, int probeCount) {
     int keyCount = keys.usedKeyCount();
-    int batchCount = (keyCount + MAX_KEYS_PER_FINAL_READ - 1) / MAX_KEYS_PER_FINAL_READ;
-    if (thread >= context.nodes().size() || probeCount > batchCount) {
+    boolean hasWritten = probeCount > 0 && firstKeyOfProbe(thread, probeCount - 1) >= keyCount;
+    if (thread >= context.nodes().size() || hasWritten) {
       return Optional.empty();
     }
-    if (probeCount == batchCount) {
+    int firstKey = firstKeyOfProbe(thread, probeCount);
+    int maxLength = firstKeyOfProbe(thread, probeCount + 1) - firstKey;
+    if (firstKey >= keyCount) {
       int ownKey = keyCount + thread;
       // A retry writes another value, because the checkers identify a write by its key and value.
-      int value = closingWriteCounts.merge(ownKey, 1, Integer::sum);
-      return Optional.of(
-          new Txn(datatype, List.of(KeyAccess.write(ownKey, value), KeyAccess.read(ownKey))));
+      KeyAccess write = KeyAccess.write(ownKey, closingWriteCounts.merge(ownKey, 1, Integer::sum));
+      List<KeyAccess> accesses =
+          maxLength == 1 ? List.of(write) : List.of(write, KeyAccess.read(ownKey));
+      return Optional.of(new Txn(datatype, accesses));
     }
-    int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
-    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keyCount);
+    int endKey = Math.min(firstKey + maxLength, keyCount);
     List<KeyAccess> reads = IntStream.range(firstKey, endKey).mapToObj(KeyAccess::read).toList();
     return Optional.of(new Txn(datatype, reads));
+  }
+
+  private int firstKeyOfProbe(int thread, int index) {
+    int longProbeCount = Math.min(index, firstShortProbes.getOrDefault(thread, index));
+    int shortLength = Math.min(context.test().maxTxnLength(), MAX_KEYS_PER_FINAL_READ);
+    return longProbeCount * MAX_KEYS_PER_FINAL_READ + (index - longProbeCount) * shortLength;
+  }
+
+  @Override
+  public final void shortenProbes(int thread, int firstIndex) {
+    firstShortProbes.putIfAbsent(thread, firstIndex);
+  }
+
+  @Override
+  public final int probeLoad(int threadCount) {
+    double batchSize = Math.min(keys.usedKeyCount(), MAX_KEYS_PER_FINAL_READ);
+    int transactionsPerBatch = (int) Math.ceil(batchSize / context.test().maxTxnLength());
+    return Math.min(threadCount, context.nodes().size()) * transactionsPerBatch;
   }
 
   @Override
