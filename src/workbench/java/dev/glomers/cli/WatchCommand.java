@@ -79,7 +79,8 @@ final class WatchCommand implements Callable<Integer> {
           "Intervene at a time in seconds, as in '2.5 kill n1'. May be repeated. The verbs"
               + " are kill, start, pause and resume (a node); cut and mend (partition and heal one"
               + " link, or all links of a node); lose (drop the next message from one node to"
-              + " another); and ask (send a node a client request).")
+              + " another); and ask (send a node a client request). A link that 'cut n0 n1' has"
+              + " cut stays cut after 'mend n0'.")
   List<String> interventions = List.of();
 
   @InGroup(OptionGroup.VISUALIZER)
