@@ -253,6 +253,11 @@ public final class Transcript implements Trace {
     return bytes <= MAX_BYTES;
   }
 
+  /** Returns the size that a complete transcript of the run has. */
+  public long sizeInBytes() {
+    return bytes;
+  }
+
   /** Returns whether any node sent a message to another node. */
   public boolean hasMessageBetweenNodes() {
     return messages.stream()

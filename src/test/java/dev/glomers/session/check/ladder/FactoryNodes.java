@@ -59,8 +59,26 @@ public record FactoryNodes(NodeFactory factory, boolean capsRate)
 
   static PartResult check(TestSpec spec, NodesUnderTest nodes, Path directory) throws IOException {
     FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
-    return LadderClimb.tester(files, Duration.ZERO)
-        .test(spec, PartSelector.select(spec).get(0), nodes);
+    Part part = PartSelector.select(spec).get(0);
+    if (!(nodes instanceof NodesUnderTest.Simulated)) {
+      return LadderClimb.tester(files, Duration.ZERO).test(spec, part, nodes);
+    }
+    try (TrialRunner runner = new TrialRunner(spec, part, nodes)) {
+      FailureExplainer explainer = new FailureExplainer(part, runner, files);
+      return new LadderClimb(
+              part, runner, TrialSchedule.onDemand(runner), explainer, searchOf(runner))
+          .climb();
+    }
+  }
+
+  /** Returns the command's search, with fewer official seeds unless the suite is exhaustive. */
+  static Search searchOf(TrialRunner runner) {
+    Search.Budget full = runner.searchBudget();
+    long totalCost = Math.min(full.totalCost(), Suite.choose(120_000L, 300_000L, Long.MAX_VALUE));
+    Search.Budget budget =
+        new Search.Budget(
+            totalCost, full.networkWork(), full.raceWork(), full.workPerNode(), full.maxIds());
+    return new Search(runner.ladder(), budget, Duration.ZERO);
   }
 
   /** Returns FAILED, WEAK or PASSED, as the table of the command would. */

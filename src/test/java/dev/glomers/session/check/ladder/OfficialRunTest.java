@@ -78,7 +78,7 @@ class OfficialRunTest {
 
   @ParameterizedTest
   @MethodSource("cheapParts")
-  void cheapOfficialTestRunsWithThirtyUnchangedSeeds(String number) throws IOException {
+  void cheapOfficialTestRunsWithThirtySeedsAndPipeDelays(String number) throws IOException {
     Part part = Parts.find().get(number).with(Map.of(Solution.PROPERTY, "textbook"));
     Set<Long> seeds = new TreeSet<>();
     NodesUnderTest.Simulated nodes = (unused, test) -> Simulation.of(part, test);
@@ -86,14 +86,16 @@ class OfficialRunTest {
     try (TrialRunner runner = new TrialRunner(TestSpec.of(number).build(), part, nodes)) {
       TrialSchedule recording =
           trial -> {
-            if (trial.test().equals(runner.ladder().lastOfficialTest())) {
+            if (trial
+                .test()
+                .equals(OfficialRun.withPipeDelays(runner.ladder().lastOfficialTest()))) {
               seeds.add(trial.seed());
             }
             return runner.run(trial, Trace.NONE);
           };
       FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
       FailureExplainer explainer = new FailureExplainer(part, runner, files);
-      new LadderClimb(part, runner, recording, explainer, Duration.ZERO).climb();
+      new LadderClimb(part, runner, recording, explainer, FactoryNodes.searchOf(runner)).climb();
     }
 
     assertThat(seeds).containsAll(LongStream.rangeClosed(1, 30).boxed().toList());
@@ -150,7 +152,8 @@ class OfficialRunTest {
         TrialRunner simulated = new TrialRunner(spec, part, slow);
         TrialSchedule schedule = TrialSchedule.onDemand(simulated)) {
       FailureExplainer explainer = new FailureExplainer(part, simulated, files);
-      PartResult result = new LadderClimb(part, real, schedule, explainer, Duration.ZERO).climb();
+      PartResult result =
+          new LadderClimb(part, real, schedule, explainer, FactoryNodes.searchOf(real)).climb();
 
       assertThat(FactoryNodes.labelOf(result)).isEqualTo("WEAK");
       assertThat(FactoryNodes.summaryOf(result)).contains("no other run", "slow to catch up");

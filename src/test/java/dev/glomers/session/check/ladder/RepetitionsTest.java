@@ -32,7 +32,6 @@ import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -221,7 +220,9 @@ class RepetitionsTest {
       FailureExplainer explainer = new FailureExplainer(part, runner, files);
 
       PartResult result =
-          new LadderClimb(part, runner, withOfficialRunBeside, explainer, Duration.ZERO).climb();
+          new LadderClimb(
+                  part, runner, withOfficialRunBeside, explainer, FactoryNodes.searchOf(runner))
+              .climb();
 
       assertThat(summaryOf(result)).startsWith("the official test fails");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
+import dev.glomers.part.TestOption;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -14,13 +15,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the search divides its work between official seeds and drawn conditions. */
 class SearchTest {
   private Ladder ladder;
   private Search search;
 
-  /** Counts the same official run of the textbook solution until the later rounds would begin. */
+  /** Counts the same official run of the textbook solution until the budget is spent. */
   private int runOfficialSeeds(String number, Search.Budget budget) throws IOException {
     Trial.Outcome outcome = runFirstOfficialTest(number, budget);
     search.beginOfficialSeeds();
@@ -28,7 +31,6 @@ class SearchTest {
     for (; count < ladder.furtherOfficial().size() && search.hasBudgetForOfficialRun(); count++) {
       search.count(outcome);
     }
-    search.beginLaterRounds();
     return count;
   }
 
@@ -49,18 +51,27 @@ class SearchTest {
     return ladder.conditions().round(1).stream().filter(search::hasBudgetFor).toList();
   }
 
-  @Test
-  void manySeedsReplaceTheDrawnPartitions() throws IOException {
-    assertThat(runOfficialSeeds("3c", Search.Budget.OF_BEANS)).isEqualTo(30);
-    assertThat(nextRound()).hasSize(2).noneMatch(Trial::hasPartitions);
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "3d", "4", "5b", "5c", "6b", "6c"})
+  void everyClusterHasFurtherSeedsWithPipeDelays(String number) {
+    Ladder ofPart = new Ladder(Parts.find().get(number));
+
+    assertThat(ofPart.furtherOfficial())
+        .hasSize(30)
+        .allMatch(trial -> trial.test().get(TestOption.JITTER) > 0);
+    assertThat(ofPart.official()).allMatch(trial -> trial.test().find(TestOption.JITTER).isEmpty());
   }
 
   @Test
-  void fewSeedsLeaveTheDrawnPartitions() throws IOException {
-    Search.Budget tight = new Search.Budget(20_000, 20_000, 0, 0, 0);
+  void seedsReplaceTheDrawnOverlaps() throws IOException {
+    assertThat(runOfficialSeeds("3c", Search.Budget.OF_BEANS)).isEqualTo(30);
+    assertThat(nextRound()).hasSize(3).map(Trial::kind).doesNotContain(TrialKind.OVERLAP);
+  }
 
-    assertThat(runOfficialSeeds("3c", tight)).isBetween(1, 5);
-    assertThat(nextRound()).hasSize(2).allMatch(Trial::hasPartitions);
+  @Test
+  void nodesThatCanAffordNoSeedKeepTheDrawnOverlaps() throws IOException {
+    assertThat(runOfficialSeeds("3c", new Search.Budget(1000, 20_000, 0, 0, 0))).isZero();
+    assertThat(nextRound()).map(Trial::kind).contains(TrialKind.OVERLAP);
   }
 
   @Test

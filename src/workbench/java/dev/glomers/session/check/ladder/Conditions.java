@@ -34,9 +34,6 @@ final class Conditions {
   /** These stalls keep messages in flight when a partition begins or ends. */
   private static final List<Integer> SHORT_STALL_MILLIS = List.of(10, 3);
 
-  /** The mean of this jitter is 0.4 ms, which is about the time that Maelstrom's pipes take. */
-  private static final int JITTER_MILLIS = 2;
-
   /** Interleaving holds back each request, so that a client makes no more operations a second. */
   private static final double INTERLEAVED_RATE_PER_CLIENT = 50;
 
@@ -140,9 +137,10 @@ final class Conditions {
           }
           case OVERLAP -> {
             spread(test, operations, secondsAtFullRate)
-                .with(TestOption.JITTER, JITTER_MILLIS)
+                .with(TestOption.JITTER, OfficialRun.PIPE_JITTER_MILLIS)
                 .nemesis(List.of());
-            yield "a test whose messages take up to %d ms longer".formatted(JITTER_MILLIS);
+            yield "a test whose messages take up to %d ms longer"
+                .formatted(OfficialRun.PIPE_JITTER_MILLIS);
           }
           case RACING_HANDLERS -> {
             provoke(inTurn(RACES, round), test, operations);

@@ -160,7 +160,8 @@ final class HarderTests {
   }
 
   private OfficialTest withMoreClients(Transcript transcript) {
-    OfficialTest.Builder test = brief.but().concurrency(BUSY_CLIENTS_PER_NODE + "n");
+    OfficialTest delayed = ladder.isSimulated() ? OfficialRun.withPipeDelays(brief) : brief;
+    OfficialTest.Builder test = delayed.but().concurrency(BUSY_CLIENTS_PER_NODE + "n");
     if (!ladder.canBePreempted()) {
       // Requests go to the nodes in turn, so they overlap only at a high rate.
       double rate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / brief.nodeCount()));

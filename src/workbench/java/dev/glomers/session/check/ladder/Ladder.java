@@ -36,7 +36,7 @@ public final class Ladder {
   /** A bug of one run in ten shows in this many runs with a chance of 1 - 0.9^30, or 96 %. */
   static final int OFFICIAL_SEEDS = 30;
 
-  /** A check repeats no official test with more operations, because each run takes too long. */
+  /** Only a simulated cluster of several nodes repeats an official test with more operations. */
   private static final int MAX_OPERATIONS_TO_REPEAT = 2000;
 
   /** The further official runs of real processes may together have this number of nodes. */
@@ -99,8 +99,12 @@ public final class Ladder {
     return official.stream().limit(part.tests().size()).map(Trial::test).toList().indexOf(test);
   }
 
+  /** Returns whether a trial is a whole official test, and not only the beginning of one. */
   boolean isOfficial(Trial trial) {
-    return official.stream().anyMatch(each -> each.test().equals(trial.test()));
+    return official.stream()
+        .anyMatch(
+            each ->
+                each.kind() == trial.kind() && each.test().timeLimit() == trial.test().timeLimit());
   }
 
   OfficialTest lastOfficialTest() {
@@ -194,13 +198,19 @@ public final class Ladder {
   List<Trial> furtherOfficial() {
     Trial first = official.get(official.size() - 1);
     OfficialTest test = first.test();
-    if (first.plannedOperations() > MAX_OPERATIONS_TO_REPEAT
-        || (!isSimulated && test.nemesis().isEmpty())) {
+    boolean isLarge = first.plannedOperations() > MAX_OPERATIONS_TO_REPEAT;
+    if (isSimulated) {
+      return isLarge && test.nodeCount() == 1
+          ? List.of()
+          : Trial.withSeeds(
+              first.kind(), first.description(), OfficialRun.withPipeDelays(test), OFFICIAL_SEEDS);
+    }
+    if (isLarge || test.nemesis().isEmpty()) {
       return List.of();
     }
     return Trial.withSeeds(first.kind(), first.description(), test, OFFICIAL_SEEDS).stream()
         .filter(trial -> !trial.equals(first))
-        .limit(isSimulated ? OFFICIAL_SEEDS : NODES_OF_FURTHER_RUNS / test.nodeCount())
+        .limit(NODES_OF_FURTHER_RUNS / test.nodeCount())
         .toList();
   }
 

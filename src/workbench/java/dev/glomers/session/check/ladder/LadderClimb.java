@@ -48,14 +48,14 @@ public final class LadderClimb {
       TrialRunner runner,
       TrialSchedule schedule,
       FailureExplainer explainer,
-      Duration searchTime) {
+      Search search) {
+    this.search = search;
     this.part = part;
     this.runner = runner;
     result = new ResultBuilder(part, runner, explainer);
     ladder = runner.ladder();
     unconfirmedRuns = runner.unconfirmedRuns();
     harderTests = new HarderTests(ladder);
-    search = new Search(ladder, runner.searchBudget(), searchTime);
     planner = new TrialPlanner(runner, schedule, search);
   }
 
@@ -72,8 +72,9 @@ public final class LadderClimb {
               trials.isSimulated()
                   ? TrialSchedule.onDemand(trials)
                   : new OverlappingSchedule(trials, evidence)) {
+        Search search = new Search(trials.ladder(), trials.searchBudget(), searchTime);
         return new LadderClimb(
-                part, trials, schedule, new FailureExplainer(part, trials, files), searchTime)
+                part, trials, schedule, new FailureExplainer(part, trials, files), search)
             .climb();
       }
     };
@@ -112,13 +113,13 @@ public final class LadderClimb {
       failure = pursueRandomIds();
     }
     if (failure.isEmpty()) {
-      failure = searchOfficialSeeds();
-    }
-    if (failure.isEmpty()) {
       failure = searchLaterRounds();
     }
     if (failure.isEmpty()) {
       failure = runHarderTests();
+    }
+    if (failure.isEmpty()) {
+      failure = searchOfficialSeeds();
     }
     if (failure.isEmpty()) {
       repeatRunsWithFewerNodes();
@@ -257,7 +258,7 @@ public final class LadderClimb {
       planner.beforeTrials(trials);
       failure = findFirstFailure(trials);
     }
-    search.end();
+    search.endLaterRounds();
     return failure;
   }
 

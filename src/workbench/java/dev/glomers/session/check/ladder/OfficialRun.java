@@ -7,7 +7,7 @@ import dev.glomers.simulation.fault.FirstPartition;
 import java.util.Comparator;
 import java.util.stream.LongStream;
 
-/** Chooses the first run that a check makes of an official test. */
+/** Chooses how a check runs an official test, so that the run resembles one of Maelstrom. */
 public final class OfficialRun {
   /**
    * Maelstrom's logs show up to 790 ms from the launch of 25 nodes to the first operation, and less
@@ -17,6 +17,9 @@ public final class OfficialRun {
 
   /** On a busy machine, Maelstrom needs this long to start even five nodes. */
   static final int SLOW_STARTUP_MILLIS = 1000;
+
+  /** With this jitter, a round trip takes 0.9 ms on average, as it does on Maelstrom. */
+  static final int PIPE_JITTER_MILLIS = 2;
 
   private static final int CANDIDATE_SEEDS = 200;
 
@@ -29,6 +32,15 @@ public final class OfficialRun {
   public static OfficialTest withUsualStartup(OfficialTest test) {
     int usual = Math.min(SLOW_STARTUP_MILLIS, STARTUP_MILLIS_PER_NODE * test.nodeCount());
     return test.but().with(TestOption.STARTUP, test.find(TestOption.STARTUP).orElse(usual)).build();
+  }
+
+  /**
+   * Returns the test with the delays of real pipes. Without them, a simulated store answers in no
+   * time, so no request ever reaches a node during a call.
+   */
+  static OfficialTest withPipeDelays(OfficialTest test) {
+    int jitter = test.find(TestOption.JITTER).orElse(PIPE_JITTER_MILLIS);
+    return test.but().with(TestOption.JITTER, jitter).build();
   }
 
   /**

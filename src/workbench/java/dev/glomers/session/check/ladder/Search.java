@@ -7,8 +7,11 @@ import java.util.List;
 
 /**
  * Keeps count of the runs on which the verdict of one part rests, and decides when the search for
- * rare bugs has done enough. The search has two phases: further seeds of the official test, and
- * then the later rounds of the part's {@link Conditions}.
+ * rare bugs has done enough. The search runs the later rounds of the part's {@link Conditions}, and
+ * at the very end further seeds of the official test.
+ *
+ * <p>One rule decides the number of those seeds: another seed runs if the cost of all runs so far,
+ * plus the cost of the last official run, fits the part's budget.
  *
  * <p>The usual search counts its work in messages, and not in seconds, so that the same nodes get
  * the same verdict on every machine. Only the time that a user adds is real time.
@@ -17,19 +20,18 @@ final class Search {
   /**
    * The size of the search.
    *
-   * @param officialWork the number of messages for further seeds of the official test
-   * @param networkWork the number of messages for the trials that vary the network. The official
-   *     seeds take up to half of it away.
+   * @param totalCost the {@linkplain #costOf cost} up to which further official seeds fill a check
+   * @param networkWork the number of messages for the trials that vary the network
    * @param raceWork the number of messages for the trials that look for a race inside a node
    * @param workPerNode the number of messages that cost as much as starting a node
    * @param maxIds the number of IDs that the nodes can issue within a few seconds
    */
-  record Budget(long officialWork, long networkWork, long raceWork, int workPerNode, int maxIds) {
-    /** Thirty official runs of the textbook's counter just fit. */
-    static final Budget OF_BEANS = new Budget(400_000, 60_000, 0, 20, 200_000);
+  record Budget(long totalCost, long networkWork, long raceWork, int workPerNode, int maxIds) {
+    /** With this budget, the whole command takes up to about 20 CPU seconds for one part. */
+    static final Budget OF_BEANS = new Budget(1_100_000, 30_000, 0, 20, 200_000);
 
     /** A module needs many times as long for a message. */
-    static final Budget OF_MODULES = new Budget(40_000, 22_000, 12_000, 60, 30_000);
+    static final Budget OF_MODULES = new Budget(130_000, 22_000, 12_000, 60, 30_000);
 
     /**
      * The {@link Ladder} limits the official runs of real processes. Each later round lasts half a
@@ -38,14 +40,14 @@ final class Search {
     static final Budget OF_PROCESSES = new Budget(Integer.MAX_VALUE, 0, 0, 0, 150_000);
   }
 
-  /** This many official seeds catch a bug of one run in ten with a chance of 79 %. */
-  private static final int MANY_SEEDS = Ladder.OFFICIAL_SEEDS / 2;
+  /** Writing and parsing this many bytes takes about as long as delivering a message. */
+  private static final int BYTES_PER_MESSAGE = 400;
 
   private enum Phase {
-    NOT_BEGUN,
-    OFFICIAL_SEEDS,
+    FIRST_TESTS,
     LATER_ROUNDS,
-    ENDED
+    HARDER_TESTS,
+    OFFICIAL_SEEDS
   }
 
   private final Ladder ladder;
@@ -55,12 +57,12 @@ final class Search {
   /** The time for which the user wants the later rounds to last at least. */
   private final Duration extraTime;
 
-  private Phase phase = Phase.NOT_BEGUN;
+  private Phase phase = Phase.FIRST_TESTS;
   private int runCount;
   private int officialRunCount;
   private long longestPartitionNanos;
-  private long workOfLastOfficialRun;
-  private long officialWorkLeft;
+  private long costOfLastOfficialRun;
+  private long totalCost;
   private long networkWorkLeft;
   private long raceWorkLeft;
   private int furtherSeedCount;
@@ -74,7 +76,6 @@ final class Search {
     this.budget = budget;
     this.extraTime = extraTime;
     furtherOfficial = ladder.furtherOfficial();
-    officialWorkLeft = budget.officialWork();
     networkWorkLeft = budget.networkWork();
     raceWorkLeft = budget.raceWork();
   }
@@ -82,19 +83,17 @@ final class Search {
   /** Counts a run of any test. */
   void count(Outcome outcome) {
     runCount++;
-    long work =
-        outcome.run().messages() + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
+    long work = workOf(outcome);
     allWork += work;
+    totalCost += costOf(outcome);
     allPlannedOperations += outcome.trial().plannedOperations();
     usesNetwork |= outcome.run().serverMessages() > 0;
     if (ladder.isOfficial(outcome.trial())) {
       officialRunCount++;
-      workOfLastOfficialRun = work;
+      costOfLastOfficialRun = costOf(outcome);
     }
     if (phase == Phase.OFFICIAL_SEEDS) {
       furtherSeedCount++;
-      officialWorkLeft -= work;
-      networkWorkLeft = Math.max(budget.networkWork() / 2, networkWorkLeft - work);
     } else if (phase == Phase.LATER_ROUNDS && outcome.trial().looksForRace()) {
       raceWorkLeft -= work;
     } else if (phase == Phase.LATER_ROUNDS) {
@@ -110,19 +109,22 @@ final class Search {
     }
   }
 
-  void beginOfficialSeeds() {
-    phase = Phase.OFFICIAL_SEEDS;
-    officialWorkLeft = affordableOfficialWork();
+  private long workOf(Outcome outcome) {
+    return outcome.run().messages()
+        + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
   }
 
-  /** A few seeds are worth only the time of the trials that they replace. */
-  private long affordableOfficialWork() {
-    boolean areFew = furtherSeedCount == 0 && MANY_SEEDS * workOfLastOfficialRun > officialWorkLeft;
-    return areFew ? Math.min(officialWorkLeft, budget.networkWork() / 2) : officialWorkLeft;
+  /** Messages can grow large in an official run, so its cost includes their size. */
+  private long costOf(Outcome outcome) {
+    return workOf(outcome) + outcome.transcript().sizeInBytes() / BYTES_PER_MESSAGE;
+  }
+
+  void beginOfficialSeeds() {
+    phase = Phase.OFFICIAL_SEEDS;
   }
 
   boolean hasBudgetForOfficialRun() {
-    return workOfLastOfficialRun <= officialWorkLeft;
+    return totalCost + costOfLastOfficialRun <= budget.totalCost();
   }
 
   /**
@@ -130,7 +132,6 @@ final class Search {
    */
   void beginLaterRounds() {
     phase = Phase.LATER_ROUNDS;
-    officialWorkLeft = 0;
     if (!usesNetwork) {
       networkWorkLeft = 0;
     }
@@ -140,44 +141,41 @@ final class Search {
   /** Returns whether the later rounds should run a trial. */
   boolean hasBudgetFor(Trial trial) {
     long workLeft = trial.looksForRace() ? raceWorkLeft : networkWorkLeft;
-    return (workLeft > 0 && !hasGivenWayToOfficialSeeds(trial))
+    return (workLeft > 0 && !isCoveredByOfficialSeeds(trial))
         || System.nanoTime() - deadlineNanos < 0;
   }
 
-  /**
-   * Many official seeds with partitions make the drawn partitions redundant. A few do not, so they
-   * take the time of the other trials that vary the network.
-   */
-  private boolean hasGivenWayToOfficialSeeds(Trial trial) {
-    if (furtherSeedCount == 0 || trial.looksForRace() || !furtherOfficial.get(0).hasPartitions()) {
-      return false;
-    }
-    return furtherSeedCount >= MANY_SEEDS ? trial.hasPartitions() : !trial.hasPartitions();
+  /** The requests of the further official seeds overlap too, because their messages take time. */
+  private boolean isCoveredByOfficialSeeds(Trial trial) {
+    return trial.kind() == TrialKind.OVERLAP
+        && !furtherOfficial.isEmpty()
+        && hasBudgetForOfficialRun();
   }
 
-  void end() {
-    phase = Phase.ENDED;
+  void endLaterRounds() {
+    phase = Phase.HARDER_TESTS;
+    networkWorkLeft = 0;
+    raceWorkLeft = 0;
   }
 
   /** Estimates the number of messages that the search will still simulate. */
   long workLeft() {
-    if (phase == Phase.ENDED) {
-      return 0;
-    }
+    long ofRounds =
+        (usesNetwork ? Math.max(0, networkWorkLeft) : 0)
+            + (ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0);
     double officialOperations =
         furtherOfficial.stream().skip(furtherSeedCount).mapToDouble(Trial::plannedOperations).sum();
     long ofAllSeeds = Math.round(officialOperations * allWork / Math.max(1, allPlannedOperations));
-    return Math.max(0, Math.min(ofAllSeeds, affordableOfficialWork()))
-        + (usesNetwork ? Math.max(0, networkWorkLeft) : 0)
-        + (ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0);
+    long affordable = (budget.totalCost() - totalCost) * allWork / Math.max(1, totalCost);
+    return Math.max(ofRounds, Math.min(ofRounds + ofAllSeeds, affordable));
   }
 
   /** Returns the rest of the time that the user has added. */
   Duration extraTimeLeft() {
     return switch (phase) {
-      case NOT_BEGUN, OFFICIAL_SEEDS -> extraTime;
+      case FIRST_TESTS -> extraTime;
       case LATER_ROUNDS -> Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
-      case ENDED -> Duration.ZERO;
+      case HARDER_TESTS, OFFICIAL_SEEDS -> Duration.ZERO;
     };
   }
 

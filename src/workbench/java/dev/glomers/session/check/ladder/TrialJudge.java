@@ -1,7 +1,6 @@
 package dev.glomers.session.check.ladder;
 
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.nodes.BusyMachine;
@@ -37,9 +36,7 @@ final class TrialJudge {
    * by chance, because the official test will decide those.
    */
   Run judge(Trial trial, Run run, Transcript transcript) {
-    // An official test stays official when it is repeated with more time.
-    if (ladder.official().stream()
-        .anyMatch(each -> withBacklogTime(each.test()).equals(withBacklogTime(trial.test())))) {
+    if (ladder.isOfficial(trial)) {
       return OfficialAdvice.addWeaknesses(part, failIfMaelstromObjects(run), transcript);
     }
     Run failures = run.without(Anomaly::isWeakness);
@@ -75,11 +72,23 @@ final class TrialJudge {
     if (run.valid() || !hadBacklog || BusyMachine.hasWrongData(run) || !mayOnlyBeSlow(run)) {
       return Optional.empty();
     }
-    return Optional.of(trial.withTest(withBacklogTime(trial.test())));
+    return Optional.of(
+        trial.withTest(trial.test().but().with(TestOption.RECOVERY, BACKLOG_SECONDS).build()));
   }
 
-  private static OfficialTest withBacklogTime(OfficialTest test) {
-    return test.but().with(TestOption.RECOVERY, BACKLOG_SECONDS).build();
+  /**
+   * Returns a trial without the delays of pipes, if those delays may have made its run invalid.
+   * They add up in a request that makes thousands of calls in a row, which faster pipes would let a
+   * correct node answer in time.
+   */
+  Optional<Trial> withoutPipeDelays(Trial trial, Run run) {
+    int ownJitter = ladder.lastOfficialTest().find(TestOption.JITTER).orElse(0);
+    boolean hasPipeDelays =
+        (ladder.isOfficial(trial) || trial.kind() == TrialKind.MORE_CLIENTS)
+            && trial.test().find(TestOption.JITTER).orElse(0) > ownJitter;
+    return hasPipeDelays && BusyMachine.couldCause(run)
+        ? Optional.of(trial.withTest(trial.test().but().with(TestOption.JITTER, ownJitter).build()))
+        : Optional.empty();
   }
 
   /** Only final operations set a deadline. A workload without any has just our own probes. */

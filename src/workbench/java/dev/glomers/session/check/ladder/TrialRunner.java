@@ -212,6 +212,10 @@ final class TrialRunner implements AutoCloseable {
     if (StormProbe.endedInStorm(run)) {
       return judgeStorm(trial, listener);
     }
+    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run);
+    if (undelayed.isPresent()) {
+      return runSimulated(undelayed.get(), listener, mayEndEarly);
+    }
     if (run.endedEarlyAt().isPresent()) {
       // No command repeats an early end, but a lower time limit gives the same beginning.
       Trial beginning = trial.lasting((int) run.endedEarlyAt().get().toSeconds() + 1);
