@@ -27,8 +27,8 @@ final class Search {
    * @param maxIds the number of IDs that the nodes can issue within a few seconds
    */
   record Budget(long totalCost, long networkWork, long raceWork, int workPerNode, int maxIds) {
-    /** With this budget, the whole command takes up to about 20 CPU seconds for one part. */
-    static final Budget OF_BEANS = new Budget(1_100_000, 30_000, 0, 20, 200_000);
+    /** With this budget, the runs of one part take up to about 20 CPU seconds. */
+    static final Budget OF_BEANS = new Budget(2_250_000, 30_000, 0, 20, 200_000);
 
     /** A module needs many times as long for a message. */
     static final Budget OF_MODULES = new Budget(130_000, 22_000, 12_000, 60, 30_000);
