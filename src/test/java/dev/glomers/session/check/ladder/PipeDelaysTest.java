@@ -10,20 +10,22 @@ import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.Scheduler;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class PipeDelaysTest {
+  record Echo(Json echo) {}
+
+  record EchoOk(Json echo) {}
+
   /** A correct node that makes so many calls in a row that their delays exceed a timeout. */
   private record TalkativeEcho(KvClient store) implements Challenge {
-    record Echo(Json echo) {}
-
-    record EchoOk(Json echo) {}
-
     @Override
     public void start(Cluster cluster, Handlers on) {
       on.request(
@@ -35,6 +37,53 @@ class PipeDelaysTest {
             }
             return calls.thenApply(unused -> new EchoOk(request.echo()));
           });
+    }
+  }
+
+  /** A node that never replies again once a request has arrived during its periodic flush. */
+  private static final class DeadlockingEcho implements Challenge {
+    private final KvClient store;
+    private final Scheduler scheduler;
+    private boolean isFlushing;
+    private boolean isDeadlocked;
+
+    DeadlockingEcho(KvClient store, Scheduler scheduler) {
+      this.store = store;
+      this.scheduler = scheduler;
+    }
+
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      scheduler.every(Duration.ofMillis(11), this::flush);
+      on.request(Echo.class, this::echo);
+    }
+
+    private void flush() {
+      isFlushing = true;
+      store.write("key", 1).thenRun(() -> isFlushing = false);
+    }
+
+    private CompletionStage<EchoOk> echo(Echo request) {
+      isDeadlocked |= isFlushing;
+      return isDeadlocked
+          ? new NonBlockingFuture<>()
+          : NonBlockingFuture.done().thenApply(unused -> new EchoOk(request.echo()));
+    }
+  }
+
+  @Test
+  void deadlockThatOnlyTheDelaysRevealCounts() throws IOException {
+    Part part =
+        Parts.find()
+            .get("1")
+            .with(Map.of("glomers.part.time-limit", "1", "glomers.part.rate", "100"));
+    FactoryNodes nodes =
+        new FactoryNodes(node -> new DeadlockingEcho(node.store("lin-kv"), node.scheduler()));
+
+    try (TrialRunner runner = new TrialRunner(TestSpec.of("1").build(), part, nodes)) {
+      Trial delayed = runner.ladder().furtherOfficial().get(0);
+
+      assertThat(runner.run(delayed, Trace.NONE).isIncorrect()).isTrue();
     }
   }
 

@@ -1,18 +1,22 @@
 package dev.glomers.session.check.ladder;
 
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Decides which anomalies of a trial count, and whether the nodes deserve more time to recover. */
 final class TrialJudge {
@@ -81,14 +85,39 @@ final class TrialJudge {
    * They add up in a request that makes thousands of calls in a row, which faster pipes would let a
    * correct node answer in time.
    */
-  Optional<Trial> withoutPipeDelays(Trial trial, Run run) {
+  Optional<Trial> withoutPipeDelays(Trial trial, Run run, Transcript transcript) {
     int ownJitter = ladder.lastOfficialTest().find(TestOption.JITTER).orElse(0);
     boolean hasPipeDelays =
         (ladder.isOfficial(trial) || trial.kind() == TrialKind.MORE_CLIENTS)
             && trial.test().find(TestOption.JITTER).orElse(0) > ownJitter;
-    return hasPipeDelays && BusyMachine.couldCause(run)
+    if (!hasPipeDelays || !BusyMachine.couldCause(run)) {
+      return Optional.empty();
+    }
+    // With more clients, a request can also time out in the backoff that follows its conflicts.
+    return trial.kind() == TrialKind.MORE_CLIENTS || hasTimeoutInHeavyTraffic(run, transcript)
         ? Optional.of(trial.withTest(trial.test().but().with(TestOption.JITTER, ownJitter).build()))
         : Optional.empty();
+  }
+
+  /** Distinguishes slow nodes from nodes with a deadlock, which the delays have only revealed. */
+  private static boolean hasTimeoutInHeavyTraffic(Run run, Transcript transcript) {
+    return !transcript.isComplete()
+        || run.history().orElseThrow().operations().stream()
+            .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
+            .anyMatch(operation -> couldDelaysFill(operation, transcript));
+  }
+
+  /** Returns whether the longest delays of the servers' messages add up to an operation's time. */
+  private static boolean couldDelaysFill(Operation operation, Transcript transcript) {
+    long startNanos = operation.invokedAtNanos();
+    long endNanos = operation.completedAtNanos();
+    long messageCount =
+        transcript.messages().stream()
+            .filter(message -> message.sentNanos() >= startNanos && message.sentNanos() <= endNanos)
+            .filter(RecordedMessage::isBetweenServers)
+            .count();
+    return TimeUnit.MILLISECONDS.toNanos(messageCount * OfficialRun.PIPE_JITTER_MILLIS)
+        >= endNanos - startNanos;
   }
 
   /** Only final operations set a deadline. A workload without any has just our own probes. */

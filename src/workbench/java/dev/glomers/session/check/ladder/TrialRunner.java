@@ -212,7 +212,7 @@ final class TrialRunner implements AutoCloseable {
     if (StormProbe.endedInStorm(run)) {
       return judgeStorm(trial, listener);
     }
-    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run);
+    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, transcript);
     if (undelayed.isPresent()) {
       return runSimulated(undelayed.get(), listener, mayEndEarly);
     }
