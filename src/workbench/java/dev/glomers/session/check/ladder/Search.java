@@ -31,7 +31,7 @@ final class Search {
     static final Budget OF_BEANS = new Budget(2_250_000, 30_000, 0, 20, 200_000);
 
     /** A module needs many times as long for a message. */
-    static final Budget OF_MODULES = new Budget(130_000, 22_000, 12_000, 60, 30_000);
+    static final Budget OF_MODULES = new Budget(105_000, 22_000, 12_000, 60, 30_000);
 
     /**
      * The {@link Ladder} limits the official runs of real processes. Each later round lasts half a
