@@ -88,7 +88,7 @@ class ProbesTest {
                         };
                     collaborators.scheduler().after(delay, finish);
                   }
-                  return reply;
+                  return reply.minimalCompletionStage();
                 });
   }
 
@@ -107,7 +107,7 @@ class ProbesTest {
                   CompletableFuture<TxnOk> reply = new CompletableFuture<>();
                   Duration delay = Duration.ofMillis(200L * request.txn().size());
                   collaborators.scheduler().after(delay, () -> reply.complete(result));
-                  return reply;
+                  return reply.minimalCompletionStage();
                 });
   }
 
