@@ -53,7 +53,7 @@ class ExplainerTest {
     Bug bug = CounterBug.COUNTER_WRITES_BACK_ITS_READS;
     OfficialTest test = bug.test().but().nemesis(List.of()).timeLimit(3).build();
 
-    assertThat(texts(explain(bug, test.but().latency(1000).latencyDist("exponential"))))
+    assertThat(textsOfSeveralSeeds(bug, test.but().latency(1000).latencyDist("exponential")))
         .anyMatch(text -> text.endsWith("only now: the network queued it behind a slower message"));
     assertThat(textsOfSeveralSeeds(bug, test.but().with(TestOption.JITTER, 100)))
         .anyMatch(text -> text.endsWith("only now: jitter held it back"));

@@ -3,12 +3,19 @@ package dev.glomers.explanation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.explanation.corpus.CounterBug;
+import dev.glomers.explanation.corpus.ScriptedBug;
+import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
 import dev.glomers.explanation.fact.Fact;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Exposures;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that each kind of fact is found where it explains a bug, and that it is left out where it
@@ -25,13 +32,14 @@ class FactsTest {
           IDS_PASS_THROUGH_DOUBLE         | HUGE_NUMBER
           KEEPS_VALUES_IN_MEMORY          | KILLED
           NEVER_GOSSIPS                   | NO_COMMUNICATION
-          COUNTER_NEVER_CREATES_KEY       | ALL_REFUSED REFUSED_REPEATEDLY UNANSWERED
+          COUNTER_NEVER_CREATES_KEY       | REFUSED_REPEATEDLY UNANSWERED
           COUNTER_WITHOUT_CAS             | OVERWRITE
           COUNTER_IGNORES_FAILED_CAS      | REFUSAL_NOT_RETRIED
-          COUNTER_STORES_THE_DELTA        | LOSSY_WRITE
+          STORED_LOG_WITHOUT_CAS          | OVERWRITE
+          COUNTED_LOG_WITHOUT_CAS         | OVERWRITE
           COUNTER_TRUSTS_STALE_READS      | STALE_REPLY
           COUNTER_FORWARDS_MISSING_KEY    | ERROR_PASSED_ON
-          COUNTER_SENDS_DELTAS_ONCE       | DROPPED_FOR_GOOD
+          WAITS_FOR_PEER_WITHOUT_TIMEOUT  | DROPPED_FOR_GOOD
           WAITS_FOR_PEER                  | UNANSWERED
           ALL_GOSSIP_TO_ONE_NODE          | VALUE_NOT_SENT
           KV_FOLLOWER_READS_LOCALLY       | VALUE_LATE
@@ -54,6 +62,12 @@ class FactsTest {
           STORED_LOG_LISTS_THE_LOG        | ''
           # A leader rightly refuses a forwarded cas whose precondition does not hold.
           RAFT_FOLLOWER_DROPS_REPLIES     | UNANSWERED
+          # Only the last of an add's refusals loses its amount.
+          COUNTER_GIVES_UP_AFTER_TWO_ATTEMPTS | REFUSAL_NOT_RETRIED
+          # The store never gets the delta, but a sum need not contain it.
+          COUNTER_ADDS_ONE                | ''
+          # The errors are about missing keys, and nothing is retried.
+          TXN_WAITS_FOR_MANY_READS        | UNANSWERED
           # The offsets are in the wrong order, but none is missing.
           LOG_POLL_IS_UNSORTED            | ''
           """)
@@ -70,5 +84,50 @@ class FactsTest {
 
     List<String> found = explanation.factKinds().stream().map(Fact.Kind::name).toList();
     assertThat(String.join(" ", found)).isEqualTo(kinds);
+  }
+
+  /** All values are one list in a store. Either the writers race, or only the readers lag. */
+  @ParameterizedTest
+  @CsvSource({"lin-kv, OVERWRITE", "seq-kv, STALE_REPLY"})
+  void missingValueIsFollowedThroughItsStore(String store, Fact.Kind kind) {
+    List<Integer> allValues = new ArrayList<>();
+    Consumer<ClientRequest> handler =
+        request ->
+            request.rpc(
+                store,
+                "'type':'read','key':'values'",
+                read -> {
+                  List<Integer> values = new ArrayList<>();
+                  read.path("value").forEach(value -> values.add(value.asInt()));
+                  if (request.type().equals("read")) {
+                    request.acknowledge(",'messages':" + values);
+                    return;
+                  }
+                  List<Integer> longer = kind == Fact.Kind.OVERWRITE ? values : allValues;
+                  longer.add(request.field("message").asInt());
+                  request.rpc(
+                      store,
+                      "'type':'write','key':'values','value':" + longer,
+                      written -> request.acknowledge(""));
+                });
+    Bug bug = new ScriptedBug("broadcast", 5, handler);
+    OfficialTest test = bug.test().but().latency(50).build();
+
+    ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 1, bug.limits());
+
+    assertThat(explained.explanation().orElseThrow().factKinds()).containsExactly(kind);
+  }
+
+  /** In a busy run, seq-kv also accepts some writes on an outdated copy, without any effect. */
+  @ParameterizedTest
+  @ValueSource(strings = {"constant", "exponential"})
+  void manyLostUpdatesAddUpToTheMissingAmount(String latencyDistribution) {
+    Bug bug = CounterBug.COUNTER_WITHOUT_CAS;
+    OfficialTest test =
+        bug.test().but().rate(100).latency(20).latencyDist(latencyDistribution).build();
+
+    ExplainedRun explained = ExplainedRun.of(bug.simulation(test), 1, bug.limits());
+
+    assertThat(explained.explanation().orElseThrow().factKinds()).contains(Fact.Kind.OVERWRITE);
   }
 }

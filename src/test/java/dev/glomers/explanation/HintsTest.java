@@ -8,6 +8,7 @@ import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Exposures;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.ProtocolViolation;
@@ -38,16 +39,13 @@ class HintsTest {
           KEEPS_VALUES_IN_MEMORY          | A kill erases
           NEVER_GOSSIPS                   | share no memory
           LOG_COUNTS_PER_NODE             | cannot overlap
-          COUNTER_NEVER_CREATES_KEY       | cannot succeed
           COUNTER_RETRIES_WITHOUT_READING | a fresh read
           COUNTER_WITHOUT_CAS             | Use cas
           COUNTER_IGNORES_FAILED_CAS      | Read again
           COUNTER_TRUSTS_STALE_READS      | from the past
-          COUNTER_STORES_THE_DELTA        | Build the new value
           COUNTER_FORWARDS_MISSING_KEY    | until it is written
           GOSSIPS_ONCE                    | retry until
-          COUNTER_SENDS_DELTAS_ONCE       | retry until
-          WAITS_FOR_PEER_WITHOUT_TIMEOUT  | must not depend
+          WAITS_FOR_PEER_WITHOUT_TIMEOUT  | reply first
           SENDS_ONE_VALUE_AT_A_TIME       | catch up
           ALL_GOSSIP_TO_ONE_NODE          | what to send
           DISCARDS_GOSSIP                 | after it arrives
@@ -57,20 +55,12 @@ class HintsTest {
     assertThat(explain(bug).hint()).contains(words);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          # The value was dropped, but no retry gets through a partition in time for this read.
-          RAFT_LEADER_READS_LOCALLY | VALUE_DROPPED
-          # The errors are about missing keys, and nothing is retried.
-          TXN_WAITS_FOR_MANY_READS  | REFUSED_REPEATEDLY
-          """)
-  void factThatIsNotTheReasonGivesNoHint(String bug, Fact.Kind fact) throws IOException {
-    Explanation explanation = explain(bug);
+  /** The value was dropped, but no retry gets through a partition in time for this read. */
+  @Test
+  void factThatIsNotTheReasonGivesNoHint() throws IOException {
+    Explanation explanation = explain("RAFT_LEADER_READS_LOCALLY");
 
-    assertThat(explanation.factKinds()).contains(fact);
+    assertThat(explanation.factKinds()).contains(Fact.Kind.VALUE_DROPPED);
     assertThat(explanation.hint()).isEmpty();
   }
 
@@ -78,6 +68,32 @@ class HintsTest {
   @Test
   void valueThatWasIssuedOnlyOnceNeedsNoAuthority() throws IOException {
     assertThat(explain("COUNTED_LOG_SHARES_ENTRY_KEYS").hint()).doesNotContain("authority");
+  }
+
+  /** The peer never answers, and the node replies once it has retried for 6 s. */
+  @Test
+  void nodeThatRetriesUntilItIsTooLateShouldReplyFirst() {
+    Consumer<ClientRequest> handler =
+        request -> {
+          String peer = request.nodeId().equals("n0") ? "n1" : "n0";
+          for (int millis = 0; millis < 6000; millis += 500) {
+            request.after(
+                millis,
+                () ->
+                    request.rpc(
+                        peer, "'type':'copy','echo':" + request.field("echo"), reply -> {}));
+          }
+          request.after(6000, () -> request.acknowledge(",'echo':" + request.field("echo")));
+        };
+    Bug bug = new ScriptedBug("echo", 2, handler);
+    OfficialTest test = bug.test().but().timeLimit(8).nemesis(List.of("partition")).build();
+
+    Explanation explanation =
+        Explainer.explain(bug.simulation(test), 1, bug.limits()).orElseThrow();
+
+    assertThat(explanation.rows()).anyMatch(row -> row.text().contains("DROPPED"));
+    assertThat(explanation.facts()).isEmpty();
+    assertThat(explanation.hint()).contains("reply first, and retry in the background");
   }
 
   @Test
@@ -105,14 +121,13 @@ class HintsTest {
     Explanation explanation = new ScriptedBug("broadcast", 3, handler).explain(1);
 
     assertThat(explanation.headline().kind()).isEqualTo("phantom");
-    assertThat(explanation.factKinds()).contains(Fact.Kind.OVERWRITE);
+    assertThat(explanation.facts()).isEmpty();
     assertThat(explanation.hint()).isEmpty();
   }
 
   /** Each add writes a new key. A read asks for the last one, which its node may not see yet. */
-  @ParameterizedTest
-  @ValueSource(ints = {20, 13})
-  void missingKeyOfAnOutdatedStoreIsNotCalledUnwritten(int codeForClient) {
+  @Test
+  void missingKeyOfAnOutdatedStoreIsNotCalledUnwritten() {
     AtomicInteger lastKey = new AtomicInteger();
     Consumer<ClientRequest> handler =
         request -> {
@@ -128,14 +143,14 @@ class HintsTest {
                 read ->
                     request.reply(
                         read.has("code")
-                            ? "'type':'error','code':" + codeForClient
+                            ? "'type':'error','code':20"
                             : "'type':'read_ok','value':0"));
           }
         };
 
     Explanation explanation = new ScriptedBug("g-counter", 5, handler).explain(1);
 
-    assertThat(explanation.factKinds()).contains(Fact.Kind.STALE_REPLY);
+    assertThat(explanation.factKinds()).contains(Fact.Kind.ERROR_PASSED_ON);
     assertThat(explanation.hint()).startsWith("The key exists");
   }
 

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that messages which only resemble a bug lead to no fact about that bug. */
 class LookalikeFactsTest {
@@ -62,36 +62,6 @@ class LookalikeFactsTest {
                 .anyMatch(fact -> fact.sentence().matches("n\\d had received 0 from n\\d .*")))
         .as("%s", facts)
         .isEqualTo(isReceived);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          [1,0,0]           | [2,0,0]           | false
-          [1]               | [2,5]             | false
-          {'sums':[1,0]}    | {'sums':[2,0]}    | false
-          [['a',1],['b',5]] | [['b',5],['a',2]] | false
-          [2,0,0]           | [0,3,0]           | true
-          [1,2,3]           | [2,3]             | true
-          """)
-  void elementThatGrowsIsNotLost(String before, String after, boolean isLossy) {
-    AtomicBoolean hasWritten = new AtomicBoolean();
-    Consumer<ClientRequest> handler =
-        request -> {
-          String value = hasWritten.getAndSet(true) ? after : before;
-          request.rpc(
-              "lin-kv",
-              "'type':'write','key':'k','value':" + value,
-              written ->
-                  request.rpc("lin-kv", "'type':'read','key':'k'", read -> replyWithZero(request)));
-        };
-
-    Explanation explanation = new ScriptedBug("g-counter", 1, handler).explain(1);
-
-    assertThat(explanation.factKinds().contains(Fact.Kind.LOSSY_WRITE)).isEqualTo(isLossy);
   }
 
   @ParameterizedTest
@@ -209,6 +179,32 @@ class LookalikeFactsTest {
         };
 
     assertThat(new ScriptedBug("broadcast", 5, handler).explain(1).facts()).isEmpty();
+  }
+
+  /** The peers ignore the gossip, which has the value 0 as an absent field or as a bit. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",'bits':1"})
+  void valueWithoutItsDigitsIsNotCalledUnsent(String fieldsOfZero) {
+    Map<String, List<Integer>> valuesByNode = new HashMap<>();
+    Consumer<ClientRequest> handler =
+        request -> {
+          List<Integer> values =
+              valuesByNode.computeIfAbsent(request.nodeId(), node -> new ArrayList<>());
+          if (request.type().equals("broadcast")) {
+            int value = request.field("message").asInt();
+            values.add(value);
+            request.sendToPeers(
+                "'type':'gossip'" + (value == 0 ? fieldsOfZero : ",'message':" + value));
+            request.acknowledge("");
+          } else {
+            request.acknowledge(",'messages':" + values);
+          }
+        };
+
+    Explanation explanation = new ScriptedBug("broadcast", 3, handler).explain(1);
+
+    assertThat(explanation.headline().sentence()).contains("lacks 0");
+    assertThat(explanation.facts()).isEmpty();
   }
 
   private static Explanation explainWithManyClients(Bug bug) {

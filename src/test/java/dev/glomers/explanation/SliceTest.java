@@ -31,12 +31,9 @@ class SliceTest {
     Consumer<ClientRequest> handler =
         request -> {
           if (request.type().equals("add")) {
-            request.rpc(
-                "lin-kv",
-                "'type':'write','key':'part-5','value':" + request.field("delta"),
-                written -> request.acknowledge(""));
+            addWithoutCas(request);
           } else {
-            readParts(request, 9);
+            readParts(request, 9, 0);
           }
         };
 
@@ -44,14 +41,25 @@ class SliceTest {
         .containsPattern("c\\d+ → (n\\d) read\n\\1 → lin-kv read key=\"part-5\"(\n[^c].*)*$");
   }
 
-  private static void readParts(ClientRequest request, int count) {
+  private static void addWithoutCas(ClientRequest add) {
+    add.rpc(
+        "lin-kv",
+        "'type':'read','key':'part-5'",
+        read -> {
+          int sum = read.path("value").asInt() + add.field("delta").asInt();
+          String write = "'type':'write','key':'part-5','value':" + sum;
+          add.after(300, () -> add.rpc("lin-kv", write, written -> add.acknowledge("")));
+        });
+  }
+
+  private static void readParts(ClientRequest request, int count, int sum) {
     if (count == 0) {
-      request.acknowledge(",'value':0");
+      request.acknowledge(",'value':" + sum);
     } else {
       request.rpc(
           "lin-kv",
           "'type':'read','key':'part-" + count + "'",
-          read -> readParts(request, count - 1));
+          read -> readParts(request, count - 1, sum + read.path("value").asInt()));
     }
   }
 
@@ -140,11 +148,17 @@ class SliceTest {
 
   @Test
   void overwriteStandsBelowItsVictimEvenIfItWasSentFirst() {
-    Bug bug = CounterBug.COUNTER_STORES_ITS_OWN_TOTAL;
+    Bug bug = CounterBug.COUNTER_WITHOUT_CAS;
     OfficialTest test =
-        bug.test().but().timeLimit(1).latency(200).latencyDist("exponential").build();
+        bug.test()
+            .but()
+            .timeLimit(1)
+            .concurrency("2n")
+            .latency(200)
+            .latencyDist("exponential")
+            .build();
     List<String> explanations =
-        LongStream.rangeClosed(1, 8).mapToObj(seed -> rowsOf(bug, test, seed)).toList();
+        LongStream.rangeClosed(1, 20).mapToObj(seed -> rowsOf(bug, test, seed)).toList();
 
     assertThat(explanations)
         .filteredOn(rows -> rows.contains("OVERTAKEN (1)"))

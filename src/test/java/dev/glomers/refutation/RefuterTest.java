@@ -48,28 +48,27 @@ class RefuterTest {
        1.000 s  -- partition: [n0] cut from [n1]
                 c1 → n0 add delta=3
                   n0 → seq-kv write key="log" value=[…,3]        main.go:38 ← 12
-                  n0 → n1 gossip delta=3 DROPPED (4)
-                n0 → c1 add_ok (5)
+                  n0 → n1 gossip delta=3 DROPPED (3)
+                n0 → c1 add_ok (4)
        2.000 s  -- n0 is killed
-       3.000 s  c2 → n1 read (7)
+       3.000 s  c2 → n1 read (6)
                   seq-kv → n1 error 20 no key (1)
                   n1 → seq-kv write key="log"
-                      value=[1,2] (2) (3)
+                      value=[1,2] (2)
                                                                       main.go:38
        4.000 s  n1 → c2 read_ok value=0
-       5.000 s  c2 → n1 add delta=1 NO REPLY (6)
+       5.000 s  c2 → n1 add delta=1 NO REPLY (5)
                 n1 → n0 gossip delta=1 NOT DELIVERED
 
       (1) seq-kv answered the read of n1 from an outdated copy: key "log" already
           held [1,2,3].
       (2) n1 wrote [1,2] to key "log" without cas, over the [1,2,3] that n0 had
           written. n1 had not read that value.
-      (3) The write of n1 replaced [1,2,3] in key "log" with [1,2], which lacks 3.
-      (4) Between the add and the read, the network dropped the only message to n1
+      (3) Between the add and the read, the network dropped the only message to n1
           that contained 3. None was sent after 1.000 s.
-      (5) n0 was killed at 2.000 s, after it had sent this add_ok.
-      (6) From 5.000 s on, n1 received 1 add request from clients and replied to none.
-      (7) n1 wrote to its stderr at 3.000 s, after this message: KeyError: total
+      (4) n0 was killed at 2.000 s, after it had sent this add_ok.
+      (5) From 5.000 s on, n1 received 1 add request from clients and replied to none.
+      (6) n1 wrote to its stderr at 3.000 s, after this message: KeyError: total
       At the end, n1 has 1 goroutine waiting for a lock.                  main.go:36
 
       main.go:38  kv.Write(ctx, "log", entries)
@@ -113,13 +112,12 @@ class RefuterTest {
           n0 is killed                 | n0 is paused                 | false row
           held [1,2,3]                 | held [1,2]                   | false fact: (1)
           that n0 had                  | that n1 had                  | false fact: (2)
-          which lacks 3                | which lacks 2                | false fact: (3)
-          the only message             | both messages                | false fact: (4)
-          sent after 1.000             | sent after 0.500             | false fact: (4)
-          killed at 2.000              | killed at 3.000              | false fact: (5)
-          received 1 add               | received 2 add               | false fact: (6)
-          KeyError: total              | TypeError: total             | false fact: (7)
-          NO REPLY (6)                 | NO REPLY                     | unmarked fact: (6)
+          the only message             | both messages                | false fact: (3)
+          sent after 1.000             | sent after 0.500             | false fact: (3)
+          killed at 2.000              | killed at 3.000              | false fact: (4)
+          received 1 add               | received 2 add               | false fact: (5)
+          KeyError: total              | TypeError: total             | false fact: (6)
+          NO REPLY (5)                 | NO REPLY                     | unmarked fact: (5)
           after it had sent            | because it had sent          | unknown sentence
           """)
   void doctoredExplanationIsRefuted(String original, String doctored, String complaint) {
@@ -133,7 +131,6 @@ class RefuterTest {
       textBlock =
           """
           Until then, no node had sent a message to another node or to a store.
-          Until then, seq-kv had refused 1 write request and accepted none.
           Between the add and the read, no message between servers contained 3.
           n1 replied with error 20 after it had received an error with that code from seq-kv.
           n1 had received 3 from n0 before it replied to the read without it.
@@ -146,9 +143,9 @@ class RefuterTest {
   void addedFalseFactIsRefuted(String sentence) {
     String output =
         OUTPUT
-            .replace("read_ok value=0", "read_ok value=0 (8)")
-            .replace("At the end", "(8) " + sentence + "\nAt the end");
-    assertThat(refute(output)).containsExactly("false fact: (8) " + sentence);
+            .replace("read_ok value=0", "read_ok value=0 (7)")
+            .replace("At the end", "(7) " + sentence + "\nAt the end");
+    assertThat(refute(output)).containsExactly("false fact: (7) " + sentence);
   }
 
   @ParameterizedTest
@@ -282,14 +279,6 @@ class RefuterTest {
         """;
 
     assertThat(refute(output + fact, events)).containsExactly("false fact: " + fact);
-  }
-
-  @Test
-  void counterThatGrowsInAVectorIsNotLost() {
-    assertThat(refute(OUTPUT.replace("[1,2]", "[1,2,4]"), EVENTS.replace("[1,2]", "[1,2,4]")))
-        .singleElement()
-        .asString()
-        .startsWith("false fact: (3)");
   }
 
   @Test

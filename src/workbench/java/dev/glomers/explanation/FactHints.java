@@ -41,9 +41,6 @@ final class FactHints {
     /** Two calls got the same result, which had to be unique. */
     COLLISION,
 
-    /** A reply has a value that no order of the other calls explains, such as an invented value. */
-    IMPOSSIBLE_VALUE,
-
     /** A reply has wrong data of any other sort. */
     WRONG_RESULT,
 
@@ -72,29 +69,11 @@ final class FactHints {
     if (focus.isReplyMissing() || focus.failingCall().filter(Call::hasFailed).isPresent()) {
       return Symptom.FAILED_CALL;
     }
-    if (!focus.gravity().isAboutData()) {
-      return Symptom.OTHER;
-    }
-    // If the checker needs no second operation as proof, the reply is wrong by itself.
-    return focus.evidence().operations().size() == 1 && !isAboutAggregate(focus)
-        ? Symptom.IMPOSSIBLE_VALUE
-        : Symptom.WRONG_RESULT;
-  }
-
-  /** Returns whether the wrong result is a number that depends on all writes, such as a sum. */
-  private static boolean isAboutAggregate(Focus focus) {
-    return focus.evidence().subjectValue().isEmpty()
-        && focus.failingCall().flatMap(Call::reply).stream()
-            .flatMap(reply -> reply.payload().stream())
-            .anyMatch(field -> field.integer().isPresent());
+    return focus.gravity().isAboutData() ? Symptom.WRONG_RESULT : Symptom.OTHER;
   }
 
   /** Returns the hint of the first fact that bears on the anomaly. */
   Optional<String> choose(List<Fact> facts) {
-    // Messages that are lost, late or concurrent cannot produce such a value.
-    if (shows(Symptom.IMPOSSIBLE_VALUE)) {
-      return Optional.empty();
-    }
     return facts.stream().flatMap(fact -> hintFor(fact).stream()).findFirst();
   }
 
@@ -128,10 +107,6 @@ final class FactHints {
               : when(
                   shows(Symptom.LOSS, Symptom.OMISSION),
                   "Nodes share no memory, so they must pass data to each other or through a store.");
-      case ALL_REFUSED ->
-          when(
-              !keyExists(cited(fact)),
-              "Compare the request with the error: a retry of it cannot succeed.");
       case REFUSED_REPEATEDLY ->
           when(
               isCasConflict(cited(fact)),
@@ -148,10 +123,6 @@ final class FactHints {
               "A cas fails whenever another write was quicker. Read again, and retry until it"
                   + " succeeds.");
       case STALE_REPLY -> forStaleReply(cited(fact));
-      case LOSSY_WRITE ->
-          when(
-              shows(Symptom.LOSS, Symptom.OMISSION, Symptom.COLLISION),
-              "Build the new value from the value that the key holds.");
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
       case BACKLOG ->
           when(
@@ -161,11 +132,10 @@ final class FactHints {
       case VALUE_DROPPED -> when(shows(Symptom.LOSS), RETRY);
       case DROPPED_FOR_GOOD ->
           shows(Symptom.FAILED_CALL)
-              ? when(
-                  cited(fact).exchange().get(0).isRequest(),
-                  "A message can be lost at any time, so the reply to a client must not depend on"
-                      + " one attempt to reach a peer.")
-              : when(shows(Symptom.LOSS) && !hasSuccessor(cited(fact)), RETRY);
+              ? Optional.of(
+                  "A message can be lost at any time. Use a timeout, and retry. If the client does not"
+                      + " need the answer, reply first, and retry in the background.")
+              : when(shows(Symptom.LOSS), RETRY);
       case VALUE_NOT_SENT ->
           when(shows(Symptom.LOSS), "Look at how the nodes decide what to send, and to whom.");
       case VALUE_RECEIVED ->
@@ -177,12 +147,7 @@ final class FactHints {
     };
   }
 
-  private Optional<String> forStaleReply(RecordedMessage reply) {
-    if (!focus.gravity().isAboutData()) {
-      return when(
-          shows(Symptom.FAILED_CALL) && reply.isError(ErrorCode.KEY_DOES_NOT_EXIST),
-          STALE_MISSING_KEY);
-    }
+  private static Optional<String> forStaleReply(RecordedMessage reply) {
     return Optional.of(
         reply.src().equals("seq-kv")
             ? "seq-kv may answer from the past. Write a unique value before a read that must be recent."
@@ -222,17 +187,5 @@ final class FactHints {
 
   private static boolean isCasConflict(RecordedMessage reply) {
     return isFromStore(reply) && reply.isError(ErrorCode.PRECONDITION_FAILED);
-  }
-
-  /**
-   * Returns whether a later message of the same type arrived on the same link. It may have had the
-   * dropped data too.
-   */
-  private boolean hasSuccessor(RecordedMessage dropped) {
-    return focus.serverMessages().stream()
-        .filter(message -> message.id() > dropped.id() && message.hasArrived())
-        .filter(
-            message -> message.src().equals(dropped.src()) && message.dest().equals(dropped.dest()))
-        .anyMatch(message -> message.type().equals(dropped.type()));
   }
 }

@@ -38,9 +38,6 @@ public record Fact(
     /** The nodes sent no message to each other or to a store. */
     NO_COMMUNICATION,
 
-    /** A store refused every write, or every cas. */
-    ALL_REFUSED,
-
     /** A node received many errors while a client waited for it in vain. */
     REFUSED_REPEATEDLY,
 
@@ -52,9 +49,6 @@ public record Fact(
 
     /** A store answered from an outdated copy. */
     STALE_REPLY,
-
-    /** A write or a cas replaced a value with one that holds less. */
-    LOSSY_WRITE,
 
     /** A node's error reply has the same code as the error that it got for that request. */
     ERROR_PASSED_ON,

@@ -15,7 +15,7 @@ public final class Facts {
   public static List<Fact> findAll(Focus focus, ValuePath path) {
     return Stream.of(
             new ReplyFacts(focus).findAll(),
-            new StoreFacts(focus).findAll(),
+            new StoreFacts(focus, path).findAll(),
             new ValueFacts(focus, path).findAll(),
             new TrafficFacts(focus).findAll())
         .flatMap(found -> found)

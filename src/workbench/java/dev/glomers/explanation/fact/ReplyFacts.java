@@ -10,6 +10,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,6 @@ final class ReplyFacts {
     List<Optional<Fact>> facts = new ArrayList<>(List.of(findLoggedError()));
     if (focus.isFullyRecorded()) {
       facts.add(findMisaddressedReply());
-      facts.add(findAllRefused());
     }
     if (!focus.gravity().isAboutData() && focus.failingCall().isPresent()) {
       facts.add(findErrorPassedOn(focus.failingCall().get()));
@@ -100,44 +100,54 @@ final class ReplyFacts {
     return id != null && id != 0;
   }
 
-  /** Finds a store that refused every write, or every cas. Refused reads are normal. */
-  private Optional<Fact> findAllRefused() {
-    Map<String, List<StoreCall>> callsByStoreAndType = new LinkedHashMap<>();
-    for (StoreCall call : StoreCall.among(focus.serverMessages())) {
-      String storeAndType = call.access().service() + " " + call.access().type();
-      callsByStoreAndType.computeIfAbsent(storeAndType, unused -> new ArrayList<>()).add(call);
-    }
-    for (List<StoreCall> calls : callsByStoreAndType.values()) {
-      if (calls.stream().allMatch(call -> !call.isRead() && call.reply().isError())) {
-        RecordedMessage request = calls.get(0).request();
-        String sentence =
-            "Until then, %s had refused %s and accepted none."
-                .formatted(
-                    request.dest(), Phrases.count(calls.size(), request.type() + " request"));
-        return Optional.of(
-            Fact.of(Kind.ALL_REFUSED, sentence, calls.get(0).reply())
-                .withContext(List.of(request)));
-      }
-    }
-    return Optional.empty();
-  }
-
   /** Finds a node whose requests were refused again and again while its client waited in vain. */
   private Optional<Fact> findRepeatedRefusals(Call failing) {
     List<RecordedMessage> errors =
         focus.messagesDuring(failing).stream()
             .filter(message -> message.isError() && message.dest().equals(failing.node()))
             .toList();
-    if (!failing.timedOut() || errors.size() < MIN_REPEATED_REFUSALS) {
+    List<RecordedMessage> refusals = refusalsBesideAnsweredCalls(errors, failing.node());
+    if (!failing.timedOut()
+        || errors.size() < MIN_REPEATED_REFUSALS
+        || !fillWait(refusals, failing)) {
       return Optional.empty();
     }
-    RecordedMessage last = errors.get(errors.size() - 1);
+    RecordedMessage last = refusals.get(refusals.size() - 1);
     String sentence =
         "While %s waited for its reply, other servers sent %s to %s."
             .formatted(
                 failing.request().src(), Phrases.count(errors.size(), "error"), failing.node());
     return Optional.of(
         Fact.of(Kind.REFUSED_REPEATEDLY, sentence, last).withContext(last.exchange()));
+  }
+
+  /**
+   * Leaves out the errors that need not have held up any client: those during a call that the node
+   * answered in time, and those that only tell a reader that a key is missing.
+   */
+  private List<RecordedMessage> refusalsBesideAnsweredCalls(
+      List<RecordedMessage> errors, String node) {
+    BitSet idsDuringAnsweredCalls = new BitSet();
+    for (Call call : focus.run().calls()) {
+      if (call.node().equals(node) && call.reply().isPresent() && !call.timedOut()) {
+        idsDuringAnsweredCalls.set((int) call.request().id(), (int) call.reply().get().id());
+      }
+    }
+    return errors.stream()
+        .filter(error -> !idsDuringAnsweredCalls.get((int) error.id()))
+        .filter(error -> error.access().filter(access -> access.type().equals("read")).isEmpty())
+        .toList();
+  }
+
+  /** Returns whether each third of a client's wait has one of some errors. */
+  private static boolean fillWait(List<RecordedMessage> errors, Call call) {
+    long startNanos = call.request().sentNanos();
+    long thirdNanos = (call.endNanos() - startNanos) / 3 + 1;
+    return errors.stream()
+            .map(error -> (error.sentNanos() - startNanos) / thirdNanos)
+            .distinct()
+            .count()
+        == 3;
   }
 
   private Optional<Fact> findErrorPassedOn(Call failing) {

@@ -1,11 +1,15 @@
 package dev.glomers.explanation.fact;
 
+import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
-import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.network.KvAccess;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +20,12 @@ public final class StoreCall {
   private final RecordedMessage request;
   private final RecordedMessage reply;
   private final KvAccess access;
+  private final String location;
 
   /** The write or cas that had produced the key's newest value before this call, if any. */
   private final @Nullable StoreCall previousWrite;
+
+  private @Nullable StoreCall basis;
 
   private StoreCall(
       RecordedMessage request,
@@ -29,6 +36,7 @@ public final class StoreCall {
     this.reply = reply;
     this.access = access;
     this.previousWrite = previousWrite;
+    location = locationOf(access);
   }
 
   /** Returns the calls among some messages, in the order in which the stores executed them. */
@@ -47,7 +55,36 @@ public final class StoreCall {
         }
       }
     }
+    linkToBases(calls);
     return calls;
+  }
+
+  /** Goes through the requests in the order of sending, and the replies in the order of arrival. */
+  private static void linkToBases(List<StoreCall> calls) {
+    Deque<StoreCall> arrivals = new ArrayDeque<>();
+    calls.stream()
+        .filter(call -> !call.isRefusedWrite())
+        .sorted(Comparator.comparing(StoreCall::reply, RecordedMessage.BY_ARRIVAL))
+        .forEachOrdered(arrivals::add);
+    Map<List<String>, StoreCall> lastByNodeAndLocation = new HashMap<>();
+    for (StoreCall call :
+        calls.stream().sorted(Comparator.comparingLong(each -> each.request.id())).toList()) {
+      while (!arrivals.isEmpty() && arrivals.getFirst().reply.arrivedBefore(call.request)) {
+        StoreCall arrived = arrivals.removeFirst();
+        lastByNodeAndLocation.put(List.of(arrived.node(), arrived.location), arrived);
+      }
+      call.basis = lastByNodeAndLocation.get(List.of(call.node(), call.location));
+    }
+  }
+
+  /** Returns, by location, the last call that showed a node a key's value before it replied. */
+  static Map<String, StoreCall> lastSeenBy(Call call, List<StoreCall> calls) {
+    Map<String, StoreCall> lastByLocation = new LinkedHashMap<>();
+    calls.stream()
+        .filter(access -> !access.isRefusedWrite() && call.endsAfterArrivalOf(access.reply()))
+        .sorted(Comparator.comparing(StoreCall::reply, RecordedMessage.BY_ARRIVAL))
+        .forEachOrdered(access -> lastByLocation.put(access.location(), access));
+    return lastByLocation;
   }
 
   private static String locationOf(KvAccess access) {
@@ -56,7 +93,7 @@ public final class StoreCall {
 
   /** Identifies the store and the key. */
   public String location() {
-    return locationOf(access);
+    return location;
   }
 
   public RecordedMessage request() {
@@ -87,12 +124,8 @@ public final class StoreCall {
     return !isRead() && access.result() != null && !access.isStale();
   }
 
-  /**
-   * Returns whether the key's newest value would have led to another reply, or to another error.
-   */
-  boolean hasStaleReply() {
-    return access.isStale()
-        || (access.newest() != null && reply.isError(ErrorCode.KEY_DOES_NOT_EXIST));
+  boolean isPlainWrite() {
+    return access.type().equals("write");
   }
 
   boolean isRefusedWrite() {
@@ -102,6 +135,16 @@ public final class StoreCall {
   /** Returns the value that was read or written, or a missing value after an error. */
   JsonTree result() {
     return JsonTree.of(access.result());
+  }
+
+  /** Returns the key's newest value after this call, which is missing if the key has none. */
+  JsonTree newest() {
+    return JsonTree.of(access.newest());
+  }
+
+  /** Returns the last read or write that had shown the sender the key's value before this call. */
+  Optional<StoreCall> basis() {
+    return Optional.ofNullable(basis);
   }
 
   public Optional<StoreCall> previousWrite() {

@@ -41,10 +41,8 @@ final class TrafficFacts {
       Call failing = focus.failingCall().get();
       if (focus.gravity().isAboutData()) {
         facts.add(findIsolation(failing));
-      }
-      // The path of a value says more than any dropped message, so ValueFacts takes over.
-      if (focus.subject().value().isEmpty()) {
-        facts.add(findDropWithoutCopy(focus, findRelevantDrops(failing)));
+      } else if (failing.hasFailed() || failing.timedOut()) {
+        facts.add(findDropWithoutCopy(focus, findDropsWithoutRetry(failing)));
       }
     }
     return facts.stream().flatMap(Optional::stream);
@@ -121,9 +119,13 @@ final class TrafficFacts {
   private Optional<Fact> findIsolation(Call failing) {
     boolean involvesOtherNode =
         focus.calls().stream().anyMatch(call -> !call.node().equals(failing.node()));
-    // The result of a lone call without data, such as a sum, depends on the writes at all nodes.
+    // A sum depends on the amounts that the other nodes have received.
     boolean involvesAllNodes =
-        focus.calls().size() == 1 && !failing.hasPayload() && focus.run().hasSeveralNodes();
+        focus.evidence().expectedSum().isPresent()
+            && focus.run().calls().stream()
+                .filter(call -> call.isOfMainPhase() && !call.node().equals(failing.node()))
+                .anyMatch(
+                    call -> call.request().numbers().stream().anyMatch(number -> number != 0));
     // Nodes can answer requests without data, such as those for IDs, each on its own.
     boolean sharesData =
         focus.run().calls().stream().anyMatch(call -> call.isOfMainPhase() && call.hasPayload());
@@ -135,25 +137,21 @@ final class TrafficFacts {
   }
 
   /**
-   * Returns the dropped messages that were addressed to a node whose data is wrong, or else those
-   * that belong to a failed call.
+   * Returns the dropped requests and replies of the RPCs that a node tried only once for a call.
    */
-  private Stream<RecordedMessage> findRelevantDrops(Call failing) {
-    if (focus.gravity().isAboutData()) {
-      return focus.serverMessages().stream()
-          .filter(message -> message.wasDropped() && message.dest().equals(failing.node()))
-          .filter(focus.subject()::sharesKeyWith)
-          .filter(message -> !focus.isAboutAnotherKey(message));
-    }
-    return focus.messagesDuring(failing).stream()
-        .filter(message -> message.wasDropped() && focus.attribution().belongsTo(message, failing));
+  private Stream<RecordedMessage> findDropsWithoutRetry(Call failing) {
+    List<RecordedMessage> messages = focus.messagesDuring(failing);
+    return messages.stream()
+        .filter(message -> message.wasDropped() && message.exchange().get(0).isRequest())
+        .limit(MAX_DROPS_TO_CHECK)
+        .filter(drop -> focus.attribution().belongsTo(drop, failing))
+        .filter(drop -> messages.stream().filter(drop.exchange().get(0)::isCopyOf).count() == 1);
   }
 
   /** Finds the first of some dropped messages of which no copy arrived in time. */
   static Optional<Fact> findDropWithoutCopy(Focus focus, Stream<RecordedMessage> drops) {
     Call failing = focus.failingCall().orElseThrow();
     return drops
-        .limit(MAX_DROPS_TO_CHECK)
         .filter(
             dropped ->
                 focus.serverMessages().stream()

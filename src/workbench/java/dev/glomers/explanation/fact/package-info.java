@@ -4,9 +4,12 @@
  * dev.glomers.explanation.fact.Facts} runs the four classes that check them: for failed requests,
  * for the key-value stores, for the anomaly's value and for the traffic as a whole.
  *
- * <p>A fact keeps to four rules:
+ * <p>A fact keeps to five rules:
  *
  * <ol>
+ *   <li>It is tied to the anomaly. A true statement about a harmless message, such as the release
+ *       of a lock, leads the reader away from the bug. Without a tie, the rows speak for
+ *       themselves.
  *   <li>Its sentence says no more than the code has checked, so that a script can confirm it from
  *       the run's trace. Advice belongs in a hint.
  *   <li>It needs only the messages, and no source lines. It therefore holds for real processes, and

@@ -102,6 +102,18 @@ public record Subject(OptionalLong key, OptionalLong value) {
         .anyMatch(name -> contains(List.of(object.get(name)), value.orElseThrow()));
   }
 
+  /**
+   * Returns the key's field in a stored object that holds several keys, or else the whole value.
+   */
+  public JsonTree partOf(JsonTree stored) {
+    JsonTree whole = stored.unquoted();
+    return whole.fieldNames().stream()
+        .filter(this::hasKeyInName)
+        .findFirst()
+        .map(whole::get)
+        .orElse(whole);
+  }
+
   public Subject withoutKey() {
     return new Subject(OptionalLong.empty(), value);
   }

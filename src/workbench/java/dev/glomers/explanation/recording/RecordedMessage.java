@@ -8,6 +8,7 @@ import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.PacketDelay;
 import dev.glomers.simulation.workload.Operation;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 public final class RecordedMessage {
   /** The arrival time of a message that did not arrive. It is later than every real time. */
   public static final long NEVER = Long.MAX_VALUE;
+
+  public static final Comparator<RecordedMessage> BY_ARRIVAL =
+      Comparator.comparingLong(RecordedMessage::arrivedNanos)
+          .thenComparingLong(message -> message.sentCountAtArrival);
 
   /** The fields that the protocol itself needs, and that are therefore no payload. */
   private static final Set<String> HEADER_FIELDS = Set.of("type", "msg_id", "in_reply_to");

@@ -138,9 +138,4 @@ public final class RecordedRun {
         .flatMap(origin -> origin.stack().stream())
         .anyMatch(line -> line.path().endsWith(".go"));
   }
-
-  /** Returns whether the run had more than one node. */
-  public boolean hasSeveralNodes() {
-    return calls.stream().anyMatch(call -> !call.node().equals(calls.get(0).node()));
-  }
 }

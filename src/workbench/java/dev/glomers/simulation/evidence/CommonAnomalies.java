@@ -129,7 +129,9 @@ public final class CommonAnomalies {
                   Source.maelstromCode("client.clj").byInference(),
                   "Send nothing to a client that no longer exists. A client may leave once"
                       + " it has its reply, or has waited for 5 s."))
-          .hint("Reply before the client's timeout, or not at all.")
+          .hint(
+              "If the client does not need what the handler waits for, reply first, and retry in"
+                  + " the background. Otherwise give up before the client's timeout.")
           .declare();
 
   public static final AnomalyKind AVAILABILITY =

@@ -37,6 +37,11 @@ public interface Evidence {
     return OptionalLong.empty();
   }
 
+  /** Returns the sum with which the summary compares the first operation's result, if any. */
+  default OptionalLong expectedSum() {
+    return OptionalLong.empty();
+  }
+
   /** Returns the key that the anomaly is about, if the workload has keys and it is about one. */
   default OptionalLong subjectKey() {
     return OptionalLong.empty();

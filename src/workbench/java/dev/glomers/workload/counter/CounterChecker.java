@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -259,6 +260,11 @@ public final class CounterChecker implements Checker {
     }
 
     @Override
+    public OptionalLong expectedSum() {
+      return OptionalLong.of(sums.certainSum());
+    }
+
+    @Override
     public List<Operation> operations() {
       return List.of(read);
     }
@@ -270,6 +276,11 @@ public final class CounterChecker implements Checker {
     public String summary() {
       return "the final reads disagree: %s returned %d, but %s returned %d"
           .formatted(read.node(), value(read), otherRead.node(), value(otherRead));
+    }
+
+    @Override
+    public OptionalLong expectedSum() {
+      return OptionalLong.of(value(otherRead));
     }
 
     @Override
@@ -301,6 +312,11 @@ public final class CounterChecker implements Checker {
     public String summary() {
       return "%s's read returned %d, but the same client's previous read had returned %d"
           .formatted(read.node(), value(read), value(previousRead));
+    }
+
+    @Override
+    public OptionalLong expectedSum() {
+      return OptionalLong.of(value(previousRead));
     }
 
     @Override
