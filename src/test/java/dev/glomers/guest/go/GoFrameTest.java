@@ -3,6 +3,10 @@ package dev.glomers.guest.go;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.evidence.SourceLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +29,33 @@ class GoFrameTest {
           """)
   void ownCodeIsNeitherGoNorADependencyNorGenerated(String function, String path, boolean isOwn) {
     assertThat(new GoFrame(function, new SourceLine(path, 1)).isOwnCode()).isEqualTo(isOwn);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          node/go.mod, replace x.org/wire => ../wire,                x.org/wire@v0.0.0, true
+          node/go.mod, replace (; x.org/wire v1.2.0 => "../wire";),  x.org/wire@v1.2.0, true
+          node/go.mod, // replace x.org/wire => ../wire,             x.org/wire@v1.2.0, false
+          node/go.mod, replace x.org/wire => x.org/fork v1.0.0,      x.org/wire@v1.2.0, false
+          go.work,     use ./wire,                                   x.org/wire,        true
+          go.work,     go 1.22;use (; ./node; ./wire // a library;), x.org/wire,        true
+          go.work,     replace x.org/wire => ./wire,                 x.org/wire@v0.0.0, true
+          """)
+  void moduleInADirectoryOfTheUserIsOwnCode(
+      String file, String lines, String recorded, boolean isOwn, @TempDir Path root)
+      throws IOException {
+    Path node = Files.createDirectory(root.resolve("node"));
+    Path source = Files.createFile(Files.createDirectory(root.resolve("wire")).resolve("wire.go"));
+    Files.writeString(source.resolveSibling("go.mod"), "module x.org/wire");
+    Files.writeString(root.resolve(file), lines.replace(';', '\n'));
+
+    GoFrame frame =
+        new GoFrame("x.org/wire.Serve", new SourceLine(recorded + "/wire.go", 1))
+            .locatedIn(GoSourceTree.of(node));
+
+    assertThat(frame.isOwnCode()).isEqualTo(isOwn);
+    assertThat(frame.line().path()).isEqualTo(isOwn ? source.toString() : recorded + "/wire.go");
   }
 }
