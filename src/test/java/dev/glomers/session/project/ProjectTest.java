@@ -3,7 +3,9 @@ package dev.glomers.session.project;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.course.Course;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
@@ -338,5 +340,22 @@ class ProjectTest {
 
     assertThat(file.settingsOf("3c").orElseThrow().source()).isPresent();
     assertThat(file.settingsOf("3d").orElseThrow().source()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b, broadcast-new", "3c, broadcast-new broadcast-3e", "3e, broadcast-new"})
+  void programOfAnotherPartIsOfferedOnlyForAnEarlierPartWithoutItsOwn(String number, String offered)
+      throws IOException {
+    for (String suffix : List.of("3a", "3b", "3e", "new")) {
+      writeNode("broadcast-" + suffix);
+    }
+    Project project = open();
+    Part part = Parts.find().get(number);
+
+    assertThat(
+            project.alternativesTo(
+                project.programOf(part).orElseThrow(), Course.lessonOf(part).orElseThrow()))
+        .map(UserProgram::shortName)
+        .containsExactly(offered.split(" "));
   }
 }

@@ -205,10 +205,26 @@ public final class Discovery {
   }
 
   /** Returns whether neither the path nor the probe of a program points to another challenge. */
-  boolean mayBeFor(UserProgram program, String challenge) {
+  private boolean mayBeFor(UserProgram program, String challenge) {
     return isNamedFor(program, challenge)
         || answers(program, challenge)
         || (!isNamed(program) && probeOf(program).answered().isEmpty());
+  }
+
+  /**
+   * Returns whether a node is worth trying for a part. A node that is named for an earlier part is
+   * not. A node that is named for a later part is, unless another node is named for this part.
+   */
+  boolean maySolve(UserProgram node, Lesson lesson) {
+    List<Lesson> lessons = Course.lessonsOf(lesson.challenge());
+    List<String> parts = names.bestParts(node, lessons);
+    boolean isForLaterPart = parts.get(parts.size() - 1).compareTo(lesson.number()) > 0;
+    boolean partHasNamedNode =
+        nodes.stream()
+            .filter(other -> mayBeFor(other, lesson.challenge()) && names.namesPart(other, lessons))
+            .anyMatch(other -> names.bestParts(other, lessons).contains(lesson.number()));
+    return mayBeFor(node, lesson.challenge())
+        && (parts.contains(lesson.number()) || (isForLaterPart && !partHasNamedNode));
   }
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */

@@ -190,11 +190,11 @@ public final class Project {
   }
 
   /**
-   * Returns the other nodes for a part's challenge. Beside a user's key, only unused nodes count.
+   * Returns the other nodes that may solve a part. Beside a user's key, only unused nodes count.
    */
   public List<UserProgram> alternativesTo(ProgramSettings tested, Lesson lesson) {
     return search.nodes().stream()
-        .filter(node -> discovery.mayBeFor(node, lesson.challenge()) && !tested.starts(node))
+        .filter(node -> discovery.maySolve(node, lesson) && !tested.starts(node))
         .filter(node -> !usersKeys.assigns(lesson.number()) || !isInUse(node))
         .sorted(Comparator.comparing(this::isInUse))
         .toList();
