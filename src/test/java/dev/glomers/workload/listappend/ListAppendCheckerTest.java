@@ -1,6 +1,7 @@
 package dev.glomers.workload.listappend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
@@ -205,10 +206,12 @@ class ListAppendCheckerTest {
   @Test
   void cycleEvidenceMergesConsecutiveRealTimeEdgesIntoOneStep() {
     play("0 a1=1; 1 r2; 2 r2; 3 r1; 4 r1=1");
-    Cycle.Step missedAppend = new Cycle.Step(operation(3), operation(0), Edge.Type.RW, 1);
-    Cycle.Step realTime =
-        new Cycle.Step(operation(0), operation(3), Edge.Type.REAL_TIME, Edge.NO_KEY);
-    assertThat(evidence()).containsExactly(new Cycle(List.of(missedAppend, realTime)));
+    assertThat(evidence())
+        .flatMap(cycle -> ((Cycle) cycle).steps())
+        .extracting(Cycle.Step::from, Cycle.Step::to, Cycle.Step::type, Cycle.Step::key)
+        .containsExactly(
+            tuple(operation(3), operation(0), Edge.Type.RW, 1),
+            tuple(operation(0), operation(3), Edge.Type.REAL_TIME, Edge.NO_KEY));
   }
 
   @ParameterizedTest
@@ -216,9 +219,9 @@ class ListAppendCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          0 ( a1=1 a2=1; 1 ( a1=2 a2=2; 0 ); 1 ); 2 r1=1,2 r2=2,1 | T1 (n0 at 0.001 s) wrote a value of key 1 that T2 overwrote (ww)
-          0 ( a1=1 r2=1; 1 ( a2=1 r1=1; 0 ); 1 )                  | T2 (n1 at 0.002 s) wrote the value that T1 read from key 2 (wr)
-          0 ( a1=1 a2=1; 1 ( r1=1 r2; 0 ); 1 ); 2 r2=1            | T1 (n1 at 0.002 s) read key 2 and missed the write of T2 (rw)
+          0 ( a1=1 a2=1; 1 ( a1=2 a2=2; 0 ); 1 ); 2 r1=1,2 r2=2,1 | T1 (n0 at 0.001 s) appended 1 to key 1, and T2 appended 2; a read (n2 at 0.005 s) returned 1 before 2 (ww)
+          0 ( a1=1 r2=1; 1 ( a2=1 r1=1; 0 ); 1 )                  | T2 (n1 at 0.002 s) appended 1 to key 2, and T1 read it (wr)
+          0 ( a1=1 a2=1; 1 ( r1=1 r2; 0 ); 1 ); 2 r2=1            | T1 (n1 at 0.002 s) read key 2 and missed the 1 that T2 appended (rw)
           0 a1=1; 0 a1=2; 2 r1=2,1                                | T2 (n0 at 0.001 s) completed before T1 began (real time)
           """)
   void cycleDescriptionExplainsEachEdgeOnItsOwnLine(String script, String explanation) {

@@ -1,6 +1,7 @@
 package dev.glomers.workload.rwregister;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
@@ -245,19 +246,38 @@ class RwRegisterCheckerTest {
   void cycleEvidenceListsItsReadAndSessionEdgesInOrder() {
     play("0 r1=1; 0 w2=1; 1 w1=1 r2=1 w3=1; 2 w3=2; order 3=2,1");
     assertThat(onlyEvidence(Cycle.class).steps())
+        .extracting(Cycle.Step::from, Cycle.Step::to, Cycle.Step::type, Cycle.Step::key)
         .containsExactly(
-            new Cycle.Step(operation(1), operation(2), Edge.Type.WR, 2),
-            new Cycle.Step(operation(2), operation(0), Edge.Type.WR, 1),
-            new Cycle.Step(operation(0), operation(1), Edge.Type.SESSION, Edge.NO_KEY));
+            tuple(operation(1), operation(2), Edge.Type.WR, 2),
+            tuple(operation(2), operation(0), Edge.Type.WR, 1),
+            tuple(operation(0), operation(1), Edge.Type.SESSION, Edge.NO_KEY));
   }
 
   @Test
   void writeCycleEvidenceNamesTheKeyOfEachEdge() {
     play("0 w1=1 w2=1; 1 w1=2 w2=2; order 1=1,2; order 2=2,1");
     assertThat(onlyEvidence(Cycle.class).steps())
+        .extracting(Cycle.Step::from, Cycle.Step::to, Cycle.Step::type, Cycle.Step::key)
         .containsExactly(
-            new Cycle.Step(operation(0), operation(1), Edge.Type.WW, 1),
-            new Cycle.Step(operation(1), operation(0), Edge.Type.WW, 2));
+            tuple(operation(0), operation(1), Edge.Type.WW, 1),
+            tuple(operation(1), operation(0), Edge.Type.WW, 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 w1=1; 1 r1=1 w1=2; order 1=2,1                   | wrote 2 after it had read 1
+          0 w1=1; 1 r1=1 w1=2; order 1=2,1                   | timestamps put 2 before 1
+          0 w1=1; 1 w1=2; 2 r1=1; 2 r1=2; heal 0 1 2; 4 r1=1 | the final read .n1 at .* returned 1
+          0 w1=1; 1 w1=2; 2 r1=1; 2 r1=2; heal 0 1 2; 4 r1=1 | read .n2 at .* follows the write of 1 returned 2
+          0 r1=1; 0 r3; 0 r3; 0 w2=1; 1 w1=1 r2=1            | explains 3 transactions
+          """)
+  void cycleSaysWhatWasObserved(String script, String pattern) {
+    play(script);
+    assertThat(history.check(checker(CAUSAL)).anomalies().get(0).evidence().description())
+        .containsPattern(pattern);
   }
 
   @Test

@@ -3,8 +3,10 @@ package dev.glomers.output.report;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.support.text.Phrases;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Puts the size of a test into words. */
@@ -32,7 +34,9 @@ public final class TestText {
    * names no operation, as a crash does, any final operation that ran may have caused it.
    */
   private static long countFinalOperations(Run run) {
-    List<Operation> named = run.gravestAnomaly().evidence().operations();
+    Evidence evidence = run.gravestAnomaly().evidence();
+    List<Operation> named = new ArrayList<>(evidence.operations());
+    named.addAll(evidence.proof().keySet());
     List<Operation> involved = named.isEmpty() ? run.history().orElseThrow().operations() : named;
     return involved.stream().filter(Operation::isFinal).distinct().count();
   }

@@ -1,8 +1,10 @@
 package dev.glomers.simulation.workload;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,15 @@ public interface Evidence {
    * end. The operation that wrote the value, or first showed it, is among the first four.
    */
   List<Operation> operations();
+
+  /**
+   * Returns the operations that a reader must see to follow a proof of several steps, such as a
+   * cycle, each with the keys that matter in it. They include the reads that only reveal the order
+   * of the {@link #operations}.
+   */
+  default Map<Operation, Set<Long>> proof() {
+    return Map.of();
+  }
 
   /**
    * Returns the number that the anomaly is about, as it appears in the clients' messages, if there

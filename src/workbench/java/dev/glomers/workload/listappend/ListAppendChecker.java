@@ -17,13 +17,17 @@ import dev.glomers.workload.transaction.DependencyGraph;
 import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.LostUpdateCheck;
+import dev.glomers.workload.transaction.Observation;
+import dev.glomers.workload.transaction.Observation.Kind;
 import dev.glomers.workload.transaction.OrderEdges;
+import dev.glomers.workload.transaction.Read;
 import dev.glomers.workload.transaction.Transaction;
 import dev.glomers.workload.transaction.TransactionAnomalies;
 import dev.glomers.workload.transaction.Transactions;
 import dev.glomers.workload.transaction.Txn;
 import dev.glomers.workload.transaction.Write;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that transactions on lists satisfy the required consistency models. A list shows the order
@@ -82,11 +86,11 @@ final class ListAppendChecker implements Checker {
     Transactions transactions = new Transactions(all, reads::longestList);
     new ListCheck(transactions, reads, models, findings).check();
     LostUpdateCheck.check(transactions, findings);
-    new CycleCheck(transactions, buildGraph(transactions), models, findings).check();
+    new CycleCheck(transactions, buildGraph(transactions, reads), models, findings).check();
     return transactions;
   }
 
-  private DependencyGraph buildGraph(Transactions transactions) {
+  private DependencyGraph buildGraph(Transactions transactions, ListReads reads) {
     Dependencies dependencies =
         new Dependencies(transactions, models, append -> !append.writer().isAborted());
     for (Transaction reader : transactions.committed()) {
@@ -99,8 +103,10 @@ final class ListAppendChecker implements Checker {
     for (Transaction writer : transactions.all()) {
       for (KeyAccess access : writer.accesses()) {
         if (access.isWrite()) {
-          int previous = previousElement(transactions.keyHistory(access.key()), access.value());
-          dependencies.addVersionOrder(access.key(), previous, access.value());
+          int key = access.key();
+          dependencies.addVersionOrder(
+              key,
+              observePredecessor(transactions.keyHistory(key), reads.longest(key), access.value()));
         }
       }
     }
@@ -109,13 +115,18 @@ final class ListAppendChecker implements Checker {
   }
 
   /**
-   * Returns the element that precedes the given one in the version order, or {@link
+   * Finds the element that precedes the given one in the version order, which is {@link
    * KeyAccess#NO_VALUE} if there is none. An element that is missing from the longest read can only
    * have been appended after all elements of that read.
    */
-  private static int previousElement(KeyHistory history, int element) {
+  private static Observation observePredecessor(
+      KeyHistory history, @Nullable Read longest, int element) {
     List<Write> order = history.versionOrder();
     int position = history.isOrdered(element) ? history.positionOf(element) : order.size();
-    return position == 0 ? KeyAccess.NO_VALUE : order.get(position - 1).value();
+    if (position == 0 || longest == null) {
+      return new Observation(Kind.DIRECT, KeyAccess.NO_VALUE, element);
+    }
+    Kind kind = history.isOrdered(element) ? Kind.LIST_WITH_BOTH : Kind.LIST_WITHOUT_LATER;
+    return new Observation(kind, order.get(position - 1).value(), element, longest.operation());
   }
 }

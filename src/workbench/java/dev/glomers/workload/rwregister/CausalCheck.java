@@ -1,6 +1,7 @@
 package dev.glomers.workload.rwregister;
 
 import static dev.glomers.workload.transaction.KeyAccess.NO_VALUE;
+import static dev.glomers.workload.transaction.Observation.Kind.CAUSAL_READ;
 import static dev.glomers.workload.transaction.TransactionAnomalies.CAUSAL;
 import static dev.glomers.workload.transaction.TransactionAnomalies.FRACTURED_READ;
 import static dev.glomers.workload.transaction.TransactionAnomalies.READ_YOUR_WRITES;
@@ -15,6 +16,7 @@ import dev.glomers.workload.transaction.Edge;
 import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.KeyValue;
+import dev.glomers.workload.transaction.Observation;
 import dev.glomers.workload.transaction.Read;
 import dev.glomers.workload.transaction.Transaction;
 import dev.glomers.workload.transaction.Transactions;
@@ -95,7 +97,7 @@ final class CausalCheck {
       }
       if (transaction.isCommitted()) {
         for (KeyValue read : transaction.externalReads()) {
-          orderReadAfterPast(read, past);
+          orderReadAfterPast(transaction, read, past);
         }
         checkReads(transaction, past::contains);
         checkedCount++;
@@ -156,10 +158,12 @@ final class CausalCheck {
   }
 
   /** Adds ww edges from the writes in a read's causal past to the version that it returned. */
-  private void orderReadAfterPast(KeyValue read, CausalPast past) {
+  private void orderReadAfterPast(Transaction reader, KeyValue read, CausalPast past) {
     for (Write other : writesNotOrderedWith(read)) {
       if (past.contains(other.writer()) && !other.isIntermediate() && !other.writer().isAborted()) {
-        dependencies.addWriteOrder(read.key(), other.value(), read.value());
+        dependencies.addWriteOrder(
+            read.key(),
+            new Observation(CAUSAL_READ, other.value(), read.value(), reader.operation()));
       }
     }
   }

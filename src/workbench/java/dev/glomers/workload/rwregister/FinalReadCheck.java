@@ -1,5 +1,6 @@
 package dev.glomers.workload.rwregister;
 
+import static dev.glomers.workload.transaction.Observation.Kind.FINAL_READ;
 import static dev.glomers.workload.transaction.TransactionAnomalies.DIVERGED;
 import static dev.glomers.workload.transaction.TransactionAnomalies.IGNORED_WRITE;
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_WRITE;
@@ -15,6 +16,7 @@ import dev.glomers.workload.transaction.ConsistencyModels;
 import dev.glomers.workload.transaction.Dependencies;
 import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.KeyValue;
+import dev.glomers.workload.transaction.Observation;
 import dev.glomers.workload.transaction.Read;
 import dev.glomers.workload.transaction.Transaction;
 import dev.glomers.workload.transaction.Transactions;
@@ -192,7 +194,8 @@ final class FinalReadCheck {
         findings.add(LOST_WRITE, evidence);
         continue;
       }
-      dependencies.addWriteOrder(key, write.value(), finalValue);
+      dependencies.addWriteOrder(
+          key, new Observation(FINAL_READ, write.value(), finalValue, finalRead.operation()));
       // Under the other models, the new edge closes a forbidden cycle with that read.
       if (models.allowsWritesBeforeReads()
           && write.writer().externalReads().contains(finalRead.access().version())) {

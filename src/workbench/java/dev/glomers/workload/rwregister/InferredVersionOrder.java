@@ -1,11 +1,14 @@
 package dev.glomers.workload.rwregister;
 
 import static dev.glomers.workload.transaction.KeyAccess.NO_VALUE;
+import static dev.glomers.workload.transaction.Observation.Kind.DIRECT;
+import static dev.glomers.workload.transaction.Observation.Kind.READ_BEFORE_WRITE;
 
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.rwregister.RegisterEvidence.CyclicVersions;
 import dev.glomers.workload.transaction.Dependencies;
 import dev.glomers.workload.transaction.KeyValue;
+import dev.glomers.workload.transaction.Observation;
 import dev.glomers.workload.transaction.Transaction;
 import dev.glomers.workload.transaction.Transactions;
 import dev.glomers.workload.transaction.Write;
@@ -66,13 +69,15 @@ final class InferredVersionOrder {
     if (cycle.isEmpty()) {
       predecessors.forEach(
           (later, earlier) ->
-              dependencies.addVersionOrder(later.key(), earlier.value(), later.value()));
+              dependencies.addVersionOrder(
+                  later.key(), new Observation(READ_BEFORE_WRITE, earlier.value(), later.value())));
     }
     // The initial state has no writer, so the first rule yields only rw edges.
     if (dependencies.needsRwEdges()) {
       for (Transaction writer : transactions.committed()) {
         for (KeyValue write : writer.finalWrites()) {
-          dependencies.addVersionOrder(write.key(), NO_VALUE, write.value());
+          dependencies.addVersionOrder(
+              write.key(), new Observation(DIRECT, NO_VALUE, write.value()));
         }
       }
     }

@@ -7,7 +7,10 @@ import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.Read;
 import dev.glomers.workload.transaction.ReadEvidence;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The evidence records for the anomalies that show in a history of transactions on registers. */
@@ -71,6 +74,13 @@ final class RegisterEvidence {
     @Override
     public List<Operation> operations() {
       return writers;
+    }
+
+    @Override
+    public Map<Operation, Set<Long>> proof() {
+      return writers.stream()
+          .distinct()
+          .collect(Collectors.toMap(writer -> writer, writer -> Set.of((long) key)));
     }
   }
 

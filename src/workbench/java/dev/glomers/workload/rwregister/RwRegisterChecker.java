@@ -1,5 +1,7 @@
 package dev.glomers.workload.rwregister;
 
+import static dev.glomers.workload.transaction.Observation.Kind.SUPERSEDED;
+import static dev.glomers.workload.transaction.Observation.Kind.TIMESTAMPS;
 import static dev.glomers.workload.transaction.TransactionAnomalies.CAUSAL;
 import static dev.glomers.workload.transaction.TransactionAnomalies.CYCLIC_VERSIONS;
 import static dev.glomers.workload.transaction.TransactionAnomalies.FRACTURED_READ;
@@ -17,6 +19,7 @@ import dev.glomers.workload.transaction.CycleCheck;
 import dev.glomers.workload.transaction.Dependencies;
 import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.LostUpdateCheck;
+import dev.glomers.workload.transaction.Observation;
 import dev.glomers.workload.transaction.OrderEdges;
 import dev.glomers.workload.transaction.Transaction;
 import dev.glomers.workload.transaction.TransactionAnomalies;
@@ -168,11 +171,13 @@ final class RwRegisterChecker implements Checker {
       List<Write> order = history.versionOrder();
       for (int i = 1; i < order.size(); i++) {
         Write later = order.get(i);
-        dependencies.addVersionOrder(later.key(), order.get(i - 1).value(), later.value());
+        dependencies.addVersionOrder(
+            later.key(), new Observation(TIMESTAMPS, order.get(i - 1).value(), later.value()));
       }
     }
     for (ObservedVersions.SupersededWrite write : versions.supersededWrites()) {
-      dependencies.addVersionOrder(write.key(), write.value(), write.newerValue());
+      dependencies.addVersionOrder(
+          write.key(), new Observation(SUPERSEDED, write.value(), write.newerValue()));
     }
   }
 }

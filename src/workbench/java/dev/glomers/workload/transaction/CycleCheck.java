@@ -11,6 +11,7 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.G_SINGLE;
 
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.Findings;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -95,9 +96,20 @@ public final class CycleCheck {
       if (reportedCycles.add(Set.copyOf(cycle))) {
         // A search can return a cycle of a simpler shape than it asked for, so classify it again.
         Set<Edge.Type> types = cycle.stream().map(Edge::type).collect(Collectors.toSet());
-        findings.add(shapeOf(cycle).through(types), Cycle.of(cycle, transactions));
+        List<Edge> clearest = cycle.stream().map(this::clearestParallelEdge).toList();
+        findings.add(shapeOf(cycle).through(types), Cycle.of(clearest, transactions));
       }
     }
+  }
+
+  /** Several observations can prove the same dependency. Selects the easiest one to verify. */
+  private Edge clearestParallelEdge(Edge edge) {
+    return graph.edgesFrom(edge.from()).stream()
+        .filter(
+            other ->
+                other.to() == edge.to() && other.type() == edge.type() && other.key() == edge.key())
+        .min(Comparator.comparing(other -> other.observation().kind()))
+        .orElseThrow();
   }
 
   private static CycleKinds shapeOf(List<Edge> cycle) {

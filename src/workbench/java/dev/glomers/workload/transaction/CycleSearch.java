@@ -143,7 +143,7 @@ final class CycleSearch {
   }
 
   private static Edge withEnds(Edge edge, int from, int to) {
-    return new Edge(from, to, edge.type(), edge.key());
+    return new Edge(from, to, edge.type(), edge.key(), edge.observation());
   }
 
   private static Set<Edge.Type> union(Edge.Type type, Set<Edge.Type> otherTypes) {

@@ -47,7 +47,8 @@ public final class Dependencies {
 
   /** Records a read, and adds a wr edge from the writer of the version that it returned. */
   public void addRead(Transaction reader, KeyValue version) {
-    addEdge(writerOf(version.key(), version.value()), reader, Edge.Type.WR, version.key());
+    Observation read = new Observation(Observation.Kind.DIRECT, version.value(), version.value());
+    addEdge(writerOf(version.key(), version.value()), reader, Edge.Type.WR, version.key(), read);
     if (needsRwEdges) {
       readersByVersion.computeIfAbsent(version, unused -> new ArrayList<>()).add(reader);
     }
@@ -65,22 +66,22 @@ public final class Dependencies {
   }
 
   /** Adds a ww edge from the writer of a key's earlier value to the writer of its later value. */
-  public void addWriteOrder(int key, int earlierValue, int laterValue) {
-    addEdge(writerOf(key, earlierValue), writerOf(key, laterValue), Edge.Type.WW, key);
+  public void addWriteOrder(int key, Observation order) {
+    addEdge(writerOf(key, order.earlier()), writerOf(key, order.later()), Edge.Type.WW, key, order);
   }
 
   /**
    * Adds all edges that follow from the order of two versions of a key: a ww edge between their
    * writers, and an rw edge from each reader of the earlier version to the writer of the later one.
    *
-   * @param earlierValue may be {@link KeyAccess#NO_VALUE}, the key's initial state
+   * @param order its earlier value may be {@link KeyAccess#NO_VALUE}, the key's initial state
    */
-  public void addVersionOrder(int key, int earlierValue, int laterValue) {
-    addWriteOrder(key, earlierValue, laterValue);
+  public void addVersionOrder(int key, Observation order) {
+    addWriteOrder(key, order);
     if (needsRwEdges) {
-      KeyValue earlier = new KeyValue(key, earlierValue);
+      KeyValue earlier = new KeyValue(key, order.earlier());
       for (Transaction reader : readersByVersion.getOrDefault(earlier, List.of())) {
-        addEdge(reader, writerOf(key, laterValue), Edge.Type.RW, key);
+        addEdge(reader, writerOf(key, order.later()), Edge.Type.RW, key, order);
       }
     }
   }
@@ -92,9 +93,13 @@ public final class Dependencies {
   }
 
   private void addEdge(
-      @Nullable Transaction from, @Nullable Transaction to, Edge.Type type, int key) {
+      @Nullable Transaction from,
+      @Nullable Transaction to,
+      Edge.Type type,
+      int key,
+      Observation observation) {
     if (from != null && to != null) {
-      graph.add(new Edge(from.id(), to.id(), type, key));
+      graph.add(new Edge(from.id(), to.id(), type, key, observation));
     }
   }
 }

@@ -8,9 +8,14 @@ package dev.glomers.workload.transaction;
  * @param to the id of the transaction that must come later
  * @param key the key that causes the dependency; {@link #NO_KEY} for session and real-time edges
  */
-public record Edge(int from, int to, Type type, int key) {
+public record Edge(int from, int to, Type type, int key, Observation observation) {
   /** The key of an edge that does not come from reads or writes. */
   public static final int NO_KEY = -1;
+
+  /** Creates an edge that follows from the timing of its transactions, and not from any value. */
+  public Edge(int from, int to, Type type, int key) {
+    this(from, to, type, key, Observation.TIMING);
+  }
 
   /** The reasons why the source of an edge must precede its target. */
   public enum Type {
