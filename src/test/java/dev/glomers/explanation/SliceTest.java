@@ -8,6 +8,7 @@ import dev.glomers.explanation.corpus.CounterBug;
 import dev.glomers.explanation.corpus.LogBug;
 import dev.glomers.explanation.corpus.ScriptedBug;
 import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
+import dev.glomers.explanation.corpus.TransactionBug;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
@@ -18,11 +19,16 @@ import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the rows and the waits concern the damaged key or operation, and no other. */
 class SliceTest {
@@ -196,6 +202,78 @@ class SliceTest {
         .singleElement()
         .asString()
         .contains(lost.dest() + " has 1 goroutine");
+  }
+
+  /** The last request of the run follows the read that lacks a value. */
+  @ParameterizedTest
+  @CsvSource({
+    "WAITS_FOR_REPLY, last, 0",
+    "WAITS_FOR_LOCK, last, 0",
+    "WAITS_FOR_REPLY, none, 0",
+    "WAITS_FOR_LOCK, none, 2"
+  })
+  void waitForLaterWorkIsShownOnlyIfItMayHoldALock(
+      ThreadDump.Activity activity, String cause, int waitCount) {
+    Consumer<ClientRequest> handler =
+        request -> {
+          request.sendToPeers("'type':'ping','msg_id':1");
+          request.acknowledge(request.type().equals("read") ? ",'messages':[]" : "");
+        };
+    Bug bug = new ScriptedBug("broadcast", 2, handler);
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test()).run(1, transcript);
+    RecordedMessage last =
+        transcript.messages().stream()
+            .filter(RecordedMessage::isFromClient)
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+    List<SourceLine> lines = List.of(new SourceLine("main.go", 1));
+    Origin origin = new Origin(cause.equals("last") ? last.id() : Origin.NO_CAUSE, lines);
+    ThreadDump.Stack waiter = new ThreadDump.Stack(false, activity, origin);
+    ThreadDump.Stack holder =
+        new ThreadDump.Stack(
+            false, ThreadDump.Activity.WAITS_FOR_REPLY, new Origin(last.id(), lines));
+    transcript.dumpedThreads(0, last.dest(), new ThreadDump(List.of(waiter, holder)));
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits())
+        .hasSize(waitCount);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"state", "sync"})
+  void lostValueShowsTheFirstListThatArrivedWithoutIt(String type) {
+    List<Integer> values = new ArrayList<>();
+    AtomicReference<String> sender = new AtomicReference<>();
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("broadcast")) {
+            boolean isFirst = values.isEmpty();
+            values.add(request.field("message").asInt());
+            if (isFirst) {
+              sender.set(request.nodeId());
+              request.sendToPeers("'type':'state','all':" + values);
+              request.sendToPeers("'type':'heartbeat'");
+              request.after(3000, () -> request.sendToPeers("'type':'" + type + "','all':[1]"));
+              request.after(4000, () -> request.sendToPeers("'type':'" + type + "','all':[1,2]"));
+            }
+          }
+          int lostCount = request.nodeId().equals(sender.get()) ? 0 : 1;
+          String messages = ",'messages':" + values.stream().skip(lostCount).toList();
+          request.acknowledge(request.type().equals("read") ? messages : "");
+        };
+
+    assertThat(rowsOf(new ScriptedBug("broadcast", 2, handler).explain(1))).contains("all=[1]");
+  }
+
+  @Test
+  void cycleShowsTheReadThatOrdersItsWrites() throws IOException {
+    Bug bug = TransactionBug.TXN_ORDERS_BY_MSG_ID;
+
+    String rows =
+        new Exposures("explanations")
+            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+
+    assertThat(rows).containsPattern("txn_ok txn=.…,.\"r\",8,\\d+.,….$");
   }
 
   private static String rowsOf(Bug bug, OfficialTest test, long seed) {

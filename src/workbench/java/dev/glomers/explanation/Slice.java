@@ -10,6 +10,7 @@ import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -125,6 +126,11 @@ final class Slice {
       path.source().ifPresent(source -> slice.offerSetUp(source.node()));
     }
     focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
+    // The steps of a proof always appear too. They come last, so that they take no offer's room.
+    Set<Operation> proof = focus.evidence().proof().keySet();
+    focus.run().calls().stream()
+        .filter(call -> call.request().operation().filter(proof::contains).isPresent())
+        .forEach(call -> call.request().exchange().forEach(slice::add));
     return List.copyOf(slice.selected);
   }
 

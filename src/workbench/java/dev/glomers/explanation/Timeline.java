@@ -96,12 +96,14 @@ final class Timeline {
             + Row.Message.marks(mishap, factNumbers)
             + (isFailingReply ? "" : SourceLine.describe(message.origin().stack()));
     int length = Math.max(MIN_LABEL_LENGTH, ROW_LENGTH - besideLabel.length());
+    Set<Long> keysOfProof =
+        message.exchange().get(0).operation().map(focus.evidence().proof()::get).orElse(Set.of());
     return new Row.Message(
         anchorOf(message).sentNanos(),
         message.id(),
         message.src(),
         message.dest(),
-        new BodyText(focus.subject()).describe(message, length),
+        new BodyText(focus.subject()).describe(message, keysOfProof, length),
         mishap,
         message.hasArrived(),
         isCaused,

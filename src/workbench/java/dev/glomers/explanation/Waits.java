@@ -16,6 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the threads that were blocked at the end of a run, and what ran before they blocked. */
@@ -44,12 +47,12 @@ final class Waits {
       String node = dump.getKey();
       List<Stack> stacks = dump.getValue().stacks();
       stacks = stacks.stream().filter(stack -> stack.activity() != Activity.HAS_RETURNED).toList();
-      boolean hasLockWait =
-          stacks.stream().anyMatch(stack -> waitsForLock(stack) && isSuspect(stack));
+      Predicate<Stack> matters = concernsAnomaly(node).and(this::isSuspect);
+      boolean hasLockWait = stacks.stream().filter(Waits::waitsForLock).anyMatch(matters);
       for (Stack stack : stacks) {
         Place place = new Place(stack.activity(), stack.origin().stack());
         // Any blocked thread may hold the lock. One that seems to run is reading stdin.
-        boolean isShown = isSuspect(stack) || (hasLockWait && stack.activity() != Activity.RUNS);
+        boolean isShown = matters.test(stack) || (hasLockWait && stack.activity() != Activity.RUNS);
         if (isShown
             && !place.stack().isEmpty()
             && nodesByPlace.computeIfAbsent(place, unused -> node).equals(node)) {
@@ -57,6 +60,26 @@ final class Waits {
         }
       }
     }
+  }
+
+  /**
+   * Rejects the threads that began after the anomaly, or may await the reply to a later request. If
+   * a client's reply is missing, the other waits of later threads still show what held it up.
+   */
+  private Predicate<Stack> concernsAnomaly(String node) {
+    Set<Long> causesOfLaterRequests =
+        focus.run().serverMessages().stream()
+            .filter(sent -> sent.src().equals(node) && !focus.precedesEnd(sent) && sent.isRequest())
+            .filter(request -> request.reply().filter(RecordedMessage::hasArrived).isEmpty())
+            .map(request -> request.origin().causeId())
+            .collect(Collectors.toSet());
+    return stack -> {
+      boolean beganInTime = causeOf(stack).map(focus::precedesEnd).orElse(true);
+      boolean awaitsLaterReply = causesOfLaterRequests.contains(stack.origin().causeId());
+      return stack.activity() == Activity.WAITS_FOR_REPLY
+          ? beganInTime && (focus.isReplyMissing() || !awaitsLaterReply)
+          : beganInTime || focus.isReplyMissing();
+    };
   }
 
   /**

@@ -3,14 +3,20 @@ package dev.glomers.explanation.focus;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * Writes JSON briefly, such as {@code cas key=3 from=[…,12] to=[…,12,13]}. Where a list or an
- * object is too long, the text keeps the parts that have the anomaly's key or value.
+ * object is too long, the text keeps the parts that have the anomaly's key or value, the change
+ * that a cas makes, or the receiver's own entry in a client's request.
  */
 public final class BodyText {
   private static final String ELLIPSIS = "…";
@@ -26,6 +32,11 @@ public final class BodyText {
 
   /** Returns the type and the payload of a message in about the given number of characters. */
   public String describe(RecordedMessage message, int length) {
+    return describe(message, Set.of(), length);
+  }
+
+  /** Does the same, but keeps every row such as ["r",key,value] that has one of some keys. */
+  public String describe(RecordedMessage message, Set<Long> keys, int length) {
     JsonTree body = message.body();
     if (message.isError()) {
       return cut(("error " + body.get("code") + " " + body.get("text").text()).strip(), length);
@@ -40,17 +51,65 @@ public final class BodyText {
     }
     // Once the key is known, another number that equals it says nothing about relevance.
     BodyText values = message.exchange().stream().anyMatch(subject::namesKey) ? withoutKey() : this;
+    String receiver = message.isFromClient() ? message.dest() : "";
     String text = "";
     for (int valueLength = length; valueLength >= MIN_VALUE_LENGTH; valueLength--) {
       text = message.type();
       for (String name : names) {
-        text += " " + name + "=" + values.describe(body.get(name), valueLength);
+        text += " " + name + "=" + values.describeField(body, name, receiver, keys, valueLength);
       }
       if (text.length() <= length) {
         break;
       }
     }
-    return cut(text, 2 * length);
+    return keys.isEmpty() ? cut(text, 2 * length) : text;
+  }
+
+  private String describeField(
+      JsonTree body, String name, String receiver, Set<Long> keys, int length) {
+    JsonTree value = body.get(name);
+    String text = describe(value, length);
+    if (text.contains(ELLIPSIS) && value.isArray() && !keys.isEmpty()) {
+      IntPredicate hasKey = i -> keys.stream().anyMatch(value.get(i).get(1)::isInteger);
+      return join(value, hasKey, i -> value.get(i).toString());
+    }
+    if (text.contains(ELLIPSIS) && value.fieldNames().contains(receiver)) {
+      return describeFields(value, value.fieldNames().indexOf(receiver), length);
+    }
+    JsonTree other = body.get(Map.of("from", "to", "to", "from").getOrDefault(name, ""));
+    boolean looksEqual =
+        text.replaceAll("…,|,…", "").equals(describe(other, length).replaceAll("…,|,…", ""));
+    return looksEqual && !value.toString().equals(other.toString())
+        ? describeChange(value, other)
+        : text;
+  }
+
+  /** Describes one side of a cas by the first part in which it differs from the other side. */
+  private static String describeChange(JsonTree value, JsonTree other) {
+    String text = value.toString();
+    if (text.length() <= MIN_VALUE_LENGTH || value.elements().isEmpty()) {
+      int change = Arrays.mismatch(text.toCharArray(), other.toString().toCharArray());
+      boolean skipsStart = value.isString() && change > MIN_VALUE_LENGTH;
+      return cut(
+          skipsStart ? "\"…" + text.substring(text.offsetByCodePoints(change, -3)) : text,
+          3 * MIN_VALUE_LENGTH);
+    }
+    // An appended element is compared with the end of the shorter list, which is shown beside it.
+    IntFunction<JsonTree> counterpart =
+        i ->
+            value.isObject()
+                ? other.get(value.fieldNames().get(i))
+                : other.get(Math.min(i, other.elements().size() - 1));
+    int index = 0;
+    while (index < value.elements().size() - 1
+        && value.get(index).toString().equals(counterpart.apply(index).toString())) {
+      index++;
+    }
+    String name = value.isObject() ? value.fieldNames().get(index) + ":" : "";
+    return join(
+        value,
+        Set.of(index)::contains,
+        i -> name + describeChange(value.get(i), counterpart.apply(i)));
   }
 
   /** Returns a value in about the given number of characters. */
@@ -60,12 +119,20 @@ public final class BodyText {
     if (elements.size() <= length && value.toString().length() <= length) {
       return value.toString();
     }
+    if (value.isString() && !value.unquoted().isString()) {
+      return '"' + describe(value.unquoted(), length - 2) + '"';
+    }
     if (elements.isEmpty()) {
       return value.isString() ? cut(value.toString(), length) : value.toString();
     }
     int center = indexOfMostRelevant(value);
     if (value.isObject()) {
       return describeFields(value, center, length);
+    }
+    if (elements.size() == 3 && subject.isKey(value.get(1)) && value.get(2).isArray()) {
+      // In a row such as ["r",key,list], the key is of no use without a part of the list.
+      String list = withoutKey().describeElement(value, 2, length - 8);
+      return "[" + value.get(0) + "," + value.get(1) + "," + list + "]";
     }
     int from = center;
     int to = center + 1;
@@ -88,15 +155,23 @@ public final class BodyText {
   private String describeFields(JsonTree object, int mostRelevant, int length) {
     boolean isKey = subject.isKey(object.get(mostRelevant));
     int valueIndex = isKey ? withoutKey().indexOfMostRelevant(object) : mostRelevant;
+    return join(
+        object,
+        i -> i == mostRelevant || i == valueIndex,
+        i -> describeElement(object, i, Math.max(MIN_VALUE_LENGTH, length - 6)));
+  }
+
+  /** Joins the texts of the kept elements, with an ellipsis for each gap. */
+  private static String join(JsonTree container, IntPredicate isKept, IntFunction<String> textOf) {
     List<String> parts = new ArrayList<>();
-    for (int index = 0; index < object.elements().size(); index++) {
-      if (index == mostRelevant || index == valueIndex) {
-        parts.add(describeElement(object, index, Math.max(MIN_VALUE_LENGTH, length - 6)));
+    for (int index = 0; index < container.elements().size(); index++) {
+      if (isKept.test(index)) {
+        parts.add(textOf.apply(index));
       } else if (parts.isEmpty() || !parts.get(parts.size() - 1).equals(ELLIPSIS)) {
         parts.add(ELLIPSIS);
       }
     }
-    return "{" + String.join(",", parts) + "}";
+    return (container.isObject() ? "{%s}" : "[%s]").formatted(String.join(",", parts));
   }
 
   private String describeElement(JsonTree container, int index, int length) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -136,7 +137,8 @@ public final class ValuePath {
 
   /**
    * Finds the message whose handler ended the value's way to the target: one that removed the value
-   * from a field, or else the first that the target sent to a node whose carrier had been dropped.
+   * from a field, or else the first that the target sent to a node whose carrier had been dropped,
+   * or else one that may have overwritten the value.
    */
   public Optional<RecordedMessage> findErasure() {
     String target = target().map(Call::node).orElse("");
@@ -169,7 +171,38 @@ public final class ValuePath {
                                 message.id() > dropped.id()
                                     && message.dest().equals(dropped.src())
                                     && message.request().isPresent()));
-    return Stream.concat(removals, afterDrop).findFirst();
+    return Stream.concat(removals, afterDrop)
+        .findFirst()
+        .or(() -> target().flatMap(this::findOverwrite));
+  }
+
+  /** Finds the first other data that a peer sent to the target after the value's last arrival. */
+  private Optional<RecordedMessage> findOverwrite(Call target) {
+    Subject subject = focus.subject();
+    Comparator<RecordedMessage> byArrival =
+        Comparator.comparingLong(RecordedMessage::arrivedNanos).thenComparing(RecordedMessage::id);
+    Optional<RecordedMessage> last =
+        Stream.concat(source.map(Call::request).stream(), carriers.stream())
+            .filter(message -> target.endsAfterArrivalOf(message) && subject.isPairedIn(message))
+            .max(byArrival);
+    Set<String> types = Set.copyOf(carriers.stream().map(RecordedMessage::type).toList());
+    // Without keys, only a list that has the older values of the reply can have replaced the state.
+    Optional<Long> older =
+        target.reply().orElseThrow().numbers().stream()
+            .filter(number -> number < subject.value().orElseThrow())
+            .findFirst();
+    Predicate<RecordedMessage> mayReplace =
+        subject.key().isPresent()
+            ? data -> types.contains(data.type()) && subject.sharesKeyWith(data)
+            : data ->
+                (types.contains(data.type()) || data.bodyText().contains("["))
+                    && older.stream().allMatch(value -> Subject.contains(data.payload(), value));
+    return focus.serverMessages().stream()
+        .filter(message -> target.endsAfterArrivalOf(message) && message.access().isEmpty())
+        .filter(message -> last.isPresent() && byArrival.compare(message, last.get()) > 0)
+        .sorted(byArrival)
+        .filter(mayReplace)
+        .findFirst();
   }
 
   /** Returns the hops by which the value came closest to the failing node, last hop first. */
