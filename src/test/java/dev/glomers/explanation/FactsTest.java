@@ -34,7 +34,6 @@ class FactsTest {
           NEVER_GOSSIPS                   | NO_COMMUNICATION
           COUNTER_NEVER_CREATES_KEY       | REFUSED_REPEATEDLY UNANSWERED
           COUNTER_WITHOUT_CAS             | OVERWRITE
-          COUNTER_IGNORES_FAILED_CAS      | REFUSAL_NOT_RETRIED
           STORED_LOG_WITHOUT_CAS          | OVERWRITE
           COUNTED_LOG_WITHOUT_CAS         | OVERWRITE
           COUNTER_TRUSTS_STALE_READS      | STALE_REPLY
@@ -62,8 +61,6 @@ class FactsTest {
           STORED_LOG_LISTS_THE_LOG        | ''
           # A leader rightly refuses a forwarded cas whose precondition does not hold.
           RAFT_FOLLOWER_DROPS_REPLIES     | UNANSWERED
-          # Only the last of an add's refusals loses its amount.
-          COUNTER_GIVES_UP_AFTER_TWO_ATTEMPTS | REFUSAL_NOT_RETRIED
           # The store never gets the delta, but a sum need not contain it.
           COUNTER_ADDS_ONE                | ''
           # The errors are about missing keys, and nothing is retried.

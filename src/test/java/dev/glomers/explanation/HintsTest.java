@@ -41,7 +41,6 @@ class HintsTest {
           LOG_COUNTS_PER_NODE             | cannot overlap
           COUNTER_RETRIES_WITHOUT_READING | a fresh read
           COUNTER_WITHOUT_CAS             | Use cas
-          COUNTER_IGNORES_FAILED_CAS      | Read again
           COUNTER_TRUSTS_STALE_READS      | from the past
           COUNTER_FORWARDS_MISSING_KEY    | until it is written
           GOSSIPS_ONCE                    | retry until
@@ -143,7 +142,7 @@ class HintsTest {
                 read ->
                     request.reply(
                         read.has("code")
-                            ? "'type':'error','code':20"
+                            ? "'type':'error','code':20,'text':" + read.get("text")
                             : "'type':'read_ok','value':0"));
           }
         };

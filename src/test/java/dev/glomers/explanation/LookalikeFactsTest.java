@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.ScriptedBug;
 import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
 import dev.glomers.explanation.fact.Fact;
-import dev.glomers.part.OfficialTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,45 +99,6 @@ class LookalikeFactsTest {
         .isEqualTo(isReceived);
   }
 
-  /** Every add retries until it succeeds, but the reads are wrong. */
-  @Test
-  void casThatIsRetriedIsNotBlamedOnTheReplyToAnotherRequest() {
-    Bug bug =
-        new ScriptedBug(
-            "g-counter",
-            2,
-            request -> {
-              if (request.type().equals("add")) {
-                addWithRetries(request);
-              } else {
-                replyWithZero(request);
-              }
-            });
-
-    assertThat(explainWithManyClients(bug).factKinds())
-        .doesNotContain(Fact.Kind.REFUSAL_NOT_RETRIED);
-  }
-
-  private static void addWithRetries(ClientRequest add) {
-    add.rpc(
-        "lin-kv",
-        "'type':'read','key':'sum'",
-        read -> {
-          int sum = read.path("value").asInt();
-          add.rpc(
-              "lin-kv",
-              "'type':'cas','key':'sum','create_if_not_exists':true,'from':%d,'to':%d"
-                  .formatted(sum, sum + add.field("delta").asInt()),
-              cas -> {
-                if (cas.has("code")) {
-                  addWithRetries(add);
-                } else {
-                  add.acknowledge("");
-                }
-              });
-        });
-  }
-
   /** Each add starts a loop that asks the store for a missing key. The reads fail on their own. */
   @Test
   void errorOfBackgroundWorkIsNotPassedOn() {
@@ -205,11 +164,6 @@ class LookalikeFactsTest {
 
     assertThat(explanation.headline().sentence()).contains("lacks 0");
     assertThat(explanation.facts()).isEmpty();
-  }
-
-  private static Explanation explainWithManyClients(Bug bug) {
-    OfficialTest test = bug.test().but().concurrency("4n").rate(100).latency(10).build();
-    return ExplainedRun.checked(bug.simulation(test), 1, bug.limits()).explanation().orElseThrow();
   }
 
   @Test

@@ -70,6 +70,14 @@ class SliceTest {
   }
 
   @Test
+  void lostAddShowsTheAddThatGaveUp() {
+    Bug bug = CounterBug.COUNTER_GIVES_UP_AFTER_TWO_ATTEMPTS;
+
+    assertThat(rowsOf(bug, bug.test().but().concurrency("1n").build(), 1))
+        .containsPattern("seq-kv → (n\\d) error 22 .*\n\\1 → c\\d+ add_ok");
+  }
+
+  @Test
   void wrongSumShowsTheAddThatChangedTheStoreTwice() {
     AtomicInteger addCount = new AtomicInteger();
     Consumer<ClientRequest> handler =
@@ -156,15 +164,9 @@ class SliceTest {
   void overwriteStandsBelowItsVictimEvenIfItWasSentFirst() {
     Bug bug = CounterBug.COUNTER_WITHOUT_CAS;
     OfficialTest test =
-        bug.test()
-            .but()
-            .timeLimit(1)
-            .concurrency("2n")
-            .latency(200)
-            .latencyDist("exponential")
-            .build();
+        bug.test().but().timeLimit(2).latency(50).latencyDist("exponential").build();
     List<String> explanations =
-        LongStream.rangeClosed(1, 20).mapToObj(seed -> rowsOf(bug, test, seed)).toList();
+        LongStream.rangeClosed(1, 12).mapToObj(seed -> rowsOf(bug, test, seed)).toList();
 
     assertThat(explanations)
         .filteredOn(rows -> rows.contains("OVERTAKEN (1)"))

@@ -257,31 +257,6 @@ class RefuterTest {
   }
 
   @Test
-  void refusalThatAnotherRequestRetriesIsNotIgnored() {
-    String events =
-        """
-        1 delivered c1 n0 {"type":"add","msg_id":1,"delta":1}
-        1 delivered c2 n0 {"type":"add","msg_id":1,"delta":2}
-        1 delivered n0 seq-kv {"type":"cas","msg_id":1,"key":"sum","from":0,"to":2}
-        1 delivered seq-kv n0 {"type":"error","in_reply_to":1,"code":22,"text":"no"}
-        2 delivered n0 c1 {"type":"add_ok","in_reply_to":1}
-        3 delivered n0 seq-kv {"type":"cas","msg_id":2,"key":"sum","from":1,"to":3}
-        """;
-    String fact =
-        "(1) seq-kv refused a cas of n0, and n0 did not write that key again before the add_ok at 2.000 s.";
-    String output =
-        """
-        lost-add: the sum is wrong
-
-         1.000 s  seq-kv → n0 error 22 no (1)
-         2.000 s  n0 → c1 add_ok
-
-        """;
-
-    assertThat(refute(output + fact, events)).containsExactly("false fact: " + fact);
-  }
-
-  @Test
   void outputWithoutAnExplanationCannotBeChecked() {
     assertThatThrownBy(() -> refute("part    verdict\n1-echo  valid\n"))
         .hasMessage("the output has no explanation");

@@ -117,11 +117,6 @@ final class FactHints {
           Optional.of(
               "A plain write replaces whatever was stored in the meantime. Use cas, and start again"
                   + " when it fails.");
-      case REFUSAL_NOT_RETRIED ->
-          when(
-              isCasConflict(cited(fact)),
-              "A cas fails whenever another write was quicker. Read again, and retry until it"
-                  + " succeeds.");
       case STALE_REPLY -> forStaleReply(cited(fact));
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
       case BACKLOG ->

@@ -5,7 +5,6 @@ import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Subject;
 import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.Call;
-import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.simulation.evidence.SourceLine;
@@ -203,21 +202,23 @@ final class Slice {
   }
 
   /**
-   * An anomaly such as a wrong sum names only a read. If no fact has singled out a write, the last
-   * of the writes that changed a store most often stands for all, because it may have counted
-   * twice.
+   * An anomaly such as a wrong sum names only a read. If no fact has singled out a write, one write
+   * stands for all: one that ended with a refusal, and so may not have counted, or else the last of
+   * those that changed a store most often, and so may have counted twice.
    */
   private void offerExampleOfWrite() {
     if (selected.stream().anyMatch(RecordedMessage::isBetweenServers)
         || focus.calls().stream().anyMatch(Call::hasPayload)) {
       return;
     }
-    Comparator<Call> byChanges = Comparator.comparingInt(call -> storeWork.writesFor(call).size());
+    Comparator<Call> bySuspicion =
+        Comparator.comparing(storeWork::endsWithRefusal)
+            .thenComparingInt(call -> storeWork.writesFor(call).size());
     Optional<Call> example =
         run.calls().stream()
             .filter(call -> call.isOfMainPhase() && call.request().sentNanos() <= focus.endNanos())
             .filter(call -> call.request().numbers().stream().anyMatch(number -> number != 0))
-            .max(byChanges.thenComparingLong(call -> call.request().id()));
+            .max(bySuspicion.thenComparingLong(call -> call.request().id()));
     if (example.isPresent()) {
       offer(example.get().request().exchange());
       storeWork.writesFor(example.get()).forEach(write -> offer(write.request().exchange()));
@@ -328,18 +329,12 @@ final class Slice {
     List<Long> numbers = call.request().numbers();
     return focus.messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()) && message.request().isEmpty())
-        .filter(message -> isOnlyCall || containsAll(message, numbers) || hasKey(message))
+        .filter(message -> isOnlyCall || Subject.containsAll(message, numbers) || hasKey(message))
         .toList();
   }
 
   private boolean hasKey(RecordedMessage message) {
     return focus.subject().key().isPresent() && focus.subject().sharesKeyWith(message);
-  }
-
-  private static boolean containsAll(RecordedMessage message, List<Long> numbers) {
-    List<JsonTree> payload = message.payload();
-    return !numbers.isEmpty()
-        && numbers.stream().allMatch(number -> Subject.contains(payload, number));
   }
 
   /** Offers the request, such as {@code topology}, that told a node to whom it should send. */

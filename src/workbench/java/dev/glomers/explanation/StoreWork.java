@@ -71,6 +71,12 @@ final class StoreWork {
         .toList();
   }
 
+  /** Returns whether a call succeeded although a store had refused its last access. */
+  boolean endsWithRefusal(Call call) {
+    List<StoreCall> own = hasOrigins || focus.isOnlyOpenCall(call) ? accessesFor(call) : List.of();
+    return !call.hasFailed() && !own.isEmpty() && own.get(own.size() - 1).isRefusedWrite();
+  }
+
   /** A real process reports no causes, so any of its accesses during a call may serve the call. */
   private List<StoreCall> accessesFor(Call call) {
     return accesses.stream()

@@ -44,13 +44,10 @@ public record Fact(
     /** A write without cas replaced a value that its sender had not read. */
     OVERWRITE,
 
-    /** A store refused a cas, and the sender did not write that key again in time. */
-    REFUSAL_NOT_RETRIED,
-
     /** A store answered from an outdated copy. */
     STALE_REPLY,
 
-    /** A node's error reply has the same code as the error that it got for that request. */
+    /** A node's error reply has the code and the text of an error that the node had received. */
     ERROR_PASSED_ON,
 
     /** Values were still reaching the failing node when its time to recover ran out. */

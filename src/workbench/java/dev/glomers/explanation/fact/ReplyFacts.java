@@ -154,11 +154,12 @@ final class ReplyFacts {
     if (!failing.request().wasRefused()) {
       return Optional.empty();
     }
-    String code = failing.reply().orElseThrow().body().get("code").toString();
+    JsonTree reply = failing.reply().orElseThrow().body();
+    String code = reply.get("code").toString();
     return focus.messagesDuring(failing).stream()
         .filter(message -> message.isError() && failing.endsAfterArrivalOf(message))
         .filter(error -> error.body().get("code").toString().equals(code))
-        .filter(error -> focus.attribution().belongsTo(error, failing))
+        .filter(error -> reply.get("text").text().contains(error.body().get("text").text()))
         .reduce((earlier, later) -> later)
         .map(
             error ->

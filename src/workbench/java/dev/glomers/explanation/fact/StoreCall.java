@@ -13,6 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A request that a key-value store has executed, with the store's own report on it. */
@@ -77,14 +80,18 @@ public final class StoreCall {
     }
   }
 
-  /** Returns, by location, the last call that showed a node a key's value before it replied. */
-  static Map<String, StoreCall> lastSeenBy(Call call, List<StoreCall> calls) {
+  /** Returns, for each key, the last call that showed a node its value before it replied. */
+  static List<StoreCall> lastSeenBy(Call call, List<StoreCall> calls) {
     Map<String, StoreCall> lastByLocation = new LinkedHashMap<>();
     calls.stream()
         .filter(access -> !access.isRefusedWrite() && call.endsAfterArrivalOf(access.reply()))
         .sorted(Comparator.comparing(StoreCall::reply, RecordedMessage.BY_ARRIVAL))
         .forEachOrdered(access -> lastByLocation.put(access.location(), access));
-    return lastByLocation;
+    return List.copyOf(lastByLocation.values());
+  }
+
+  static Set<String> locationsOf(Stream<StoreCall> calls) {
+    return calls.map(StoreCall::location).collect(Collectors.toSet());
   }
 
   private static String locationOf(KvAccess access) {
@@ -128,7 +135,7 @@ public final class StoreCall {
     return access.type().equals("write");
   }
 
-  boolean isRefusedWrite() {
+  public boolean isRefusedWrite() {
     return !isRead() && access.result() == null;
   }
 

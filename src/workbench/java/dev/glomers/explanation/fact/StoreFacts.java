@@ -3,16 +3,17 @@ package dev.glomers.explanation.fact;
 import dev.glomers.explanation.fact.Fact.Kind;
 import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Subject;
 import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.network.KvAccess;
-import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -39,9 +40,6 @@ final class StoreFacts {
   }
 
   Stream<Fact> findAll() {
-    if (!focus.gravity().isAboutData()) {
-      return Stream.empty();
-    }
     if (focus.evidence().expectedSum().isPresent()) {
       return focus.failingCall().stream().flatMap(this::explainSum);
     }
@@ -55,24 +53,76 @@ final class StoreFacts {
     }
     long expected = focus.evidence().expectedSum().orElseThrow();
     StoredSum sum =
-        new StoredSum(returned.get(), expected, StoreCall.lastSeenBy(read, calls).values(), calls);
+        new StoredSum(returned.get(), expected, StoreCall.lastSeenBy(read, calls), calls);
     return Stream.of(
-            findRefusalNotRetried(sum),
-            findOverwrite(sum.overwrites()),
-            sum.findStaleTerm().map(this::describeStaleReply))
+            findOverwrite(sum.overwrites()), sum.findStaleTerm().map(this::describeStaleReply))
         .flatMap(Optional::stream);
   }
 
   private Optional<Fact> explainValue() {
-    StoredValue value = new StoredValue(focus, calls);
-    if (!focus.collidingCalls().isEmpty()) {
-      return findOverwrite(calls.stream().filter(value::isRepeatedBy));
+    if (focus.collidingCalls().isEmpty()) {
+      return path.target().flatMap(this::explainMissingValue);
     }
-    Optional<StoreCall> loss =
-        path.target().flatMap(target -> value.findLoss(path.source().orElseThrow(), target));
-    return loss.filter(StoreCall::isRead)
-        .map(this::describeStaleReply)
-        .or(() -> findOverwrite(loss.stream()));
+    return findOverwrite(
+        calls.stream()
+            .filter(this::claimsValue)
+            .filter(write -> write.previousWrite().filter(this::claimsValue).isPresent()));
+  }
+
+  /**
+   * Returns whether one of the anomaly's calls read a counter or a list, and then advanced it to
+   * the value that two calls got. A node that counts from 0 advances it to the next number.
+   */
+  private boolean claimsValue(StoreCall write) {
+    Optional<StoreCall> read = write.basis().filter(StoreCall::isRead);
+    if (read.isEmpty()
+        || focus.calls().stream()
+            .filter(call -> call.node().equals(write.node()))
+            .noneMatch(call -> call.spans(read.get().request()) && call.spans(write.request()))) {
+      return false;
+    }
+    JsonTree content = write.result().unquoted();
+    long position = content.integer().orElse((long) content.elements().size());
+    long value = focus.subject().value().orElseThrow();
+    return (position == value || position == value + 1)
+        && !focus.isAboutAnotherKey(write.request());
+  }
+
+  /**
+   * Looks at the keys that got the value during its client's call, and in which the target did not
+   * find it. Either the target's read was stale, or a write had replaced a list that had the value.
+   */
+  private Optional<Fact> explainMissingValue(Call target) {
+    Set<String> locations = StoreCall.locationsOf(calls.stream().filter(this::storesValue));
+    for (StoreCall read : StoreCall.lastSeenBy(target, calls)) {
+      if (locations.contains(read.location())
+          && read.isRead()
+          && target.spans(read.request())
+          && !hasValue(read)) {
+        return lacksStoredValue(read)
+            ? Optional.of(describeStaleReply(read))
+            : findOverwrite(
+                calls.stream()
+                    .filter(call -> call.location().equals(read.location()))
+                    .filter(call -> call.result().unquoted().isArray() && lacksStoredValue(call)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean storesValue(StoreCall write) {
+    return write.isEffectiveWrite()
+        && path.source().orElseThrow().spans(write.request())
+        && hasValue(write)
+        && !focus.isAboutAnotherKey(write.request());
+  }
+
+  private boolean lacksStoredValue(StoreCall call) {
+    return !hasValue(call) && call.previousWrite().filter(this::hasValue).isPresent();
+  }
+
+  private boolean hasValue(StoreCall call) {
+    return Subject.contains(List.of(call.result()), focus.subject().value().orElseThrow());
   }
 
   /**
@@ -115,45 +165,6 @@ final class StoreFacts {
         .filter(StoreCall::isRead)
         .ifPresent(read -> context.addAll(read.reply().exchange()));
     return Fact.of(Kind.OVERWRITE, sentence, write.request()).withContext(context);
-  }
-
-  private Optional<Fact> findRefusalNotRetried(StoredSum sum) {
-    List<StoreCall> abandoned =
-        sum.refusals().filter(cas -> findAcknowledgment(cas).isPresent()).toList();
-    return sum.accountForAbsentAmount(abandoned, StoredSum::incrementOf)
-        .findFirst()
-        .map(this::describeRefusal);
-  }
-
-  /** Returns a node's next message after a refusal, if it acknowledges the refused amount. */
-  private Optional<RecordedMessage> findAcknowledgment(StoreCall refused) {
-    if (!refused.reply().hasArrived()) {
-      return Optional.empty();
-    }
-    List<RecordedMessage> messages = focus.run().messages();
-    return messages.subList((int) refused.reply().id(), messages.size()).stream()
-        .filter(next -> next.src().equals(refused.node()) && refused.reply().arrivedBefore(next))
-        .findFirst()
-        .flatMap(RecordedMessage::request)
-        .filter(request -> request.isFromClient() && request.arrivedBefore(refused.request()))
-        .filter(
-            request ->
-                !request.wasRefused() && request.numbers().contains(StoredSum.incrementOf(refused)))
-        .flatMap(RecordedMessage::reply);
-  }
-
-  private Fact describeRefusal(StoreCall refused) {
-    RecordedMessage reply = findAcknowledgment(refused).orElseThrow();
-    String sentence =
-        "%s refused a cas of %s, and %s did not write that key again before the %s at %s."
-            .formatted(
-                refused.access().service(),
-                refused.node(),
-                refused.node(),
-                reply.type(),
-                Phrases.time(reply.sentNanos()));
-    return Fact.of(Kind.REFUSAL_NOT_RETRIED, sentence, refused.reply())
-        .withContext(List.of(refused.request(), reply));
   }
 
   private Fact describeStaleReply(StoreCall call) {

@@ -1,12 +1,9 @@
 package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.recording.JsonTree;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +15,8 @@ final class StoredSum {
   /** The replies that add up to the returned sum. Empty if the node returned something else. */
   private final List<StoreCall> terms;
 
-  /** All calls for the keys of the terms. */
-  private final List<StoreCall> calls;
+  /** The writes without cas to the keys of the terms. */
+  private final List<StoreCall> plainWrites;
 
   private final long missingAmount;
   private final long absentAmount;
@@ -29,16 +26,20 @@ final class StoredSum {
    *
    * @param lastSeen for each key, the last reply that the node had when it returned the sum
    */
-  StoredSum(long returned, long expected, Collection<StoreCall> lastSeen, List<StoreCall> all) {
-    Set<String> readLocations = locationsOf(all.stream().filter(StoreCall::isRead));
+  StoredSum(long returned, long expected, List<StoreCall> lastSeen, List<StoreCall> all) {
+    Set<String> readLocations = StoreCall.locationsOf(all.stream().filter(StoreCall::isRead));
     List<StoreCall> data =
         lastSeen.stream().filter(call -> readLocations.contains(call.location())).toList();
     terms =
         data.stream().mapToLong(call -> amountOf(call.result())).sum() == returned
             ? data
             : data.stream().filter(call -> amountOf(call.result()) == returned).toList();
-    Set<String> locations = locationsOf(terms.stream());
-    calls = all.stream().filter(call -> locations.contains(call.location())).toList();
+    Set<String> locations = StoreCall.locationsOf(terms.stream());
+    plainWrites =
+        all.stream()
+            .filter(StoreCall::isPlainWrite)
+            .filter(call -> locations.contains(call.location()))
+            .toList();
     missingAmount = expected - returned;
     absentAmount = missingAmount - terms.stream().mapToLong(StoredSum::hiddenBy).sum();
   }
@@ -54,27 +55,10 @@ final class StoredSum {
 
   /** Returns the writes that erased what others had added, if they erased the absent amount. */
   Stream<StoreCall> overwrites() {
-    return accountForAbsentAmount(
-        calls.stream().filter(StoreCall::isPlainWrite).toList(), StoredSum::lossOf);
-  }
-
-  /** Returns the refused writes to the keys of the sum. */
-  Stream<StoreCall> refusals() {
-    return calls.stream().filter(StoreCall::isRefusedWrite);
-  }
-
-  /** Returns the suspects that have lost something, but only if the losses add up exactly. */
-  Stream<StoreCall> accountForAbsentAmount(
-      List<StoreCall> suspects, ToLongFunction<StoreCall> loss) {
-    return absentAmount != 0 && suspects.stream().mapToLong(loss).sum() == absentAmount
-        ? suspects.stream().filter(suspect -> loss.applyAsLong(suspect) != 0)
+    return absentAmount != 0
+            && plainWrites.stream().mapToLong(StoredSum::lossOf).sum() == absentAmount
+        ? plainWrites.stream().filter(write -> lossOf(write) != 0)
         : Stream.empty();
-  }
-
-  /** Returns the amount that a cas tries to add. */
-  static long incrementOf(StoreCall cas) {
-    JsonTree body = cas.request().body();
-    return amountOf(body.get("to")) - amountOf(body.get("from"));
   }
 
   /** Returns what a write's sender meant to add, less the amount by which the key has grown. */
@@ -93,9 +77,5 @@ final class StoredSum {
 
   private static long amountOf(JsonTree value) {
     return value.unquoted().integers().stream().mapToLong(Long::longValue).sum();
-  }
-
-  private static Set<String> locationsOf(Stream<StoreCall> calls) {
-    return calls.map(StoreCall::location).collect(Collectors.toSet());
   }
 }

@@ -2,6 +2,7 @@ package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.fact.Fact.Kind;
 import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Subject;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
@@ -143,9 +144,16 @@ final class TrafficFacts {
     List<RecordedMessage> messages = focus.messagesDuring(failing);
     return messages.stream()
         .filter(message -> message.wasDropped() && message.exchange().get(0).isRequest())
+        .filter(drop -> passesOn(drop.exchange().get(0), failing))
         .limit(MAX_DROPS_TO_CHECK)
-        .filter(drop -> focus.attribution().belongsTo(drop, failing))
         .filter(drop -> messages.stream().filter(drop.exchange().get(0)::isCopyOf).count() == 1);
+  }
+
+  /** Returns whether a call's node sent a copy of the call's request, or all of its numbers. */
+  private static boolean passesOn(RecordedMessage message, Call call) {
+    return message.src().equals(call.node())
+        && (message.hasContentOf(call.request())
+            || Subject.containsAll(message, call.request().numbers()));
   }
 
   /** Finds the first of some dropped messages of which no copy arrived in time. */

@@ -14,8 +14,8 @@
  *       the run's trace. Advice belongs in a hint.
  *   <li>It needs only the messages, and no source lines. It therefore holds for real processes, and
  *       the shrinker can preserve it without collecting stacks.
- *   <li>It never takes a message for part of a request merely because one followed the other.
- *       {@link dev.glomers.explanation.focus.Attribution} decides that.
+ *   <li>It never takes a message for part of a request merely because one followed the other. One
+ *       of them must repeat the content of the other.
  *   <li>It never takes a number for the anomaly's value merely because the two are equal. {@link
  *       dev.glomers.explanation.focus.ValuePath#isCertainIn} decides that.
  * </ol>

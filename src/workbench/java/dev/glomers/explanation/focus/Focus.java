@@ -34,7 +34,6 @@ public final class Focus {
   private final Optional<Call> failingCall;
   private final List<RecordedMessage> serverMessages;
   private final Subject subject;
-  private final Attribution attribution;
 
   /** Whether any message between servers has a field "key" whose name is built from the key. */
   private final boolean serversNameKey;
@@ -66,7 +65,6 @@ public final class Focus {
             .toList();
     OptionalLong value = evidence.subjectValue();
     subject = new Subject(evidence.subjectKey(), value.isPresent() ? value : findOnlyInput());
-    attribution = new Attribution(run);
     serversNameKey = serverMessages.stream().anyMatch(subject::isAddressedBy);
   }
 
@@ -137,10 +135,6 @@ public final class Focus {
 
   public Subject subject() {
     return subject;
-  }
-
-  public Attribution attribution() {
-    return attribution;
   }
 
   /**

@@ -102,16 +102,10 @@ public record Subject(OptionalLong key, OptionalLong value) {
         .anyMatch(name -> contains(List.of(object.get(name)), value.orElseThrow()));
   }
 
-  /**
-   * Returns the key's field in a stored object that holds several keys, or else the whole value.
-   */
-  public JsonTree partOf(JsonTree stored) {
-    JsonTree whole = stored.unquoted();
-    return whole.fieldNames().stream()
-        .filter(this::hasKeyInName)
-        .findFirst()
-        .map(whole::get)
-        .orElse(whole);
+  /** Returns whether there are numbers, and a message contains each of them. */
+  public static boolean containsAll(RecordedMessage message, List<Long> numbers) {
+    List<JsonTree> payload = message.payload();
+    return !numbers.isEmpty() && numbers.stream().allMatch(number -> contains(payload, number));
   }
 
   public Subject withoutKey() {

@@ -1,5 +1,7 @@
 package dev.glomers.explanation.focus;
 
+import static dev.glomers.explanation.recording.RecordedMessage.BY_ARRIVAL;
+
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
@@ -145,46 +147,40 @@ public final class ValuePath {
     List<RecordedMessage> suspects =
         focus.run().messages().stream()
             .filter(message -> message.involves(target) && !message.changedFields().isEmpty())
-            .filter(
-                message ->
-                    focus.precedesEnd(message)
-                        && source.orElseThrow().request().id() < message.id())
+            .filter(message -> source.orElseThrow().request().id() < message.id())
+            .filter(focus::precedesEnd)
             .toList();
-    Optional<RecordedMessage> lastDropped =
-        carriers.stream()
-            .filter(carrier -> carrier.wasDropped() && carrier.dest().equals(target))
-            .reduce((earlier, later) -> later);
-    Stream<RecordedMessage> removals =
-        suspects.stream()
-            .filter(
-                message ->
-                    message.changedFields().stream()
-                        .anyMatch(
-                            change -> change.mayRemove(focus.subject().value().orElseThrow())));
-    Stream<RecordedMessage> afterDrop =
-        lastDropped.stream()
-            .flatMap(
-                dropped ->
-                    suspects.stream()
-                        .filter(
-                            message ->
-                                message.id() > dropped.id()
-                                    && message.dest().equals(dropped.src())
-                                    && message.request().isPresent()));
-    return Stream.concat(removals, afterDrop)
+    return suspects.stream()
+        .filter(this::removesValueFromField)
         .findFirst()
+        .or(() -> findReplyAfterDrop(suspects, target))
         .or(() -> target().flatMap(this::findOverwrite));
+  }
+
+  private boolean removesValueFromField(RecordedMessage message) {
+    long value = focus.subject().value().orElseThrow();
+    return message.changedFields().stream().anyMatch(change -> change.mayRemove(value));
+  }
+
+  private Optional<RecordedMessage> findReplyAfterDrop(List<RecordedMessage> suspects, String to) {
+    return carriers.stream()
+        .filter(carrier -> carrier.wasDropped() && carrier.dest().equals(to))
+        .reduce((earlier, later) -> later)
+        .flatMap(
+            dropped ->
+                suspects.stream()
+                    .filter(reply -> reply.request().isPresent() && reply.id() > dropped.id())
+                    .filter(reply -> reply.dest().equals(dropped.src()))
+                    .findFirst());
   }
 
   /** Finds the first other data that a peer sent to the target after the value's last arrival. */
   private Optional<RecordedMessage> findOverwrite(Call target) {
     Subject subject = focus.subject();
-    Comparator<RecordedMessage> byArrival =
-        Comparator.comparingLong(RecordedMessage::arrivedNanos).thenComparing(RecordedMessage::id);
     Optional<RecordedMessage> last =
         Stream.concat(source.map(Call::request).stream(), carriers.stream())
             .filter(message -> target.endsAfterArrivalOf(message) && subject.isPairedIn(message))
-            .max(byArrival);
+            .max(BY_ARRIVAL);
     Set<String> types = Set.copyOf(carriers.stream().map(RecordedMessage::type).toList());
     // Without keys, only a list that has the older values of the reply can have replaced the state.
     Optional<Long> older =
@@ -199,8 +195,8 @@ public final class ValuePath {
                     && older.stream().allMatch(value -> Subject.contains(data.payload(), value));
     return focus.serverMessages().stream()
         .filter(message -> target.endsAfterArrivalOf(message) && message.access().isEmpty())
-        .filter(message -> last.isPresent() && byArrival.compare(message, last.get()) > 0)
-        .sorted(byArrival)
+        .filter(message -> last.isPresent() && BY_ARRIVAL.compare(message, last.get()) > 0)
+        .sorted(BY_ARRIVAL)
         .filter(mayReplace)
         .findFirst();
   }

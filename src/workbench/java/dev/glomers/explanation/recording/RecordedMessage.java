@@ -22,7 +22,8 @@ public final class RecordedMessage {
 
   public static final Comparator<RecordedMessage> BY_ARRIVAL =
       Comparator.comparingLong(RecordedMessage::arrivedNanos)
-          .thenComparingLong(message -> message.sentCountAtArrival);
+          .thenComparingLong(message -> message.sentCountAtArrival)
+          .thenComparingLong(RecordedMessage::id);
 
   /** The fields that the protocol itself needs, and that are therefore no payload. */
   private static final Set<String> HEADER_FIELDS = Set.of("type", "msg_id", "in_reply_to");
