@@ -7,17 +7,21 @@ import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Finds the requests to stores that matter among those that nodes sent for clients' calls. */
 final class StoreWork {
   private final Focus focus;
   private final List<StoreCall> accesses;
   private final boolean hasOrigins;
+  private final NavigableMap<Long, StoreCall> accessesByRequestId = new TreeMap<>();
 
   StoreWork(Focus focus) {
     this.focus = focus;
     accesses = StoreCall.among(focus.serverMessages());
+    accesses.forEach(access -> accessesByRequestId.put(access.request().id(), access));
     hasOrigins = focus.run().hasOrigins();
   }
 
@@ -61,13 +65,13 @@ final class StoreWork {
 
   /** Returns the changes that a call's node made to the stores, evidently for that call. */
   List<StoreCall> writesFor(Call call) {
+    boolean isEvident = hasOrigins || focus.isOnlyOpenCall(call);
+    if (!isEvident && focus.subject().key().isEmpty()) {
+      return List.of();
+    }
     return accessesFor(call).stream()
         .filter(StoreCall::isEffectiveWrite)
-        .filter(
-            write ->
-                hasOrigins
-                    || focus.subject().namesKey(write.request())
-                    || focus.isOnlyOpenCall(call))
+        .filter(write -> isEvident || focus.subject().namesKey(write.request()))
         .toList();
   }
 
@@ -79,12 +83,17 @@ final class StoreWork {
 
   /** A real process reports no causes, so any of its accesses during a call may serve the call. */
   private List<StoreCall> accessesFor(Call call) {
-    return accesses.stream()
-        .filter(
-            access -> access.request().src().equals(call.node()) && call.spans(access.request()))
-        .filter(
-            access ->
-                !hasOrigins || focus.run().causesOf(access.request()).contains(call.request()))
-        .toList();
+    List<StoreCall> found = new ArrayList<>();
+    for (StoreCall access : accessesByRequestId.tailMap(call.request().id() + 1).values()) {
+      RecordedMessage request = access.request();
+      if (!call.spans(request)) {
+        break;
+      } else if (request.src().equals(call.node())
+          && (!hasOrigins || focus.run().firstCauseOf(request).equals(call.request()))) {
+        found.add(access);
+      }
+    }
+    found.sort(Comparator.comparingLong(access -> access.request().reply().orElseThrow().id()));
+    return found;
   }
 }

@@ -9,9 +9,13 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +34,7 @@ public final class Focus {
   private final Gravity gravity;
   private final Evidence evidence;
   private final List<Call> calls = new ArrayList<>();
+  private final Set<Call> overlappingCalls = new HashSet<>();
   private final List<Call> supportingCalls;
   private final Optional<Call> failingCall;
   private final List<RecordedMessage> serverMessages;
@@ -54,7 +59,8 @@ public final class Focus {
         run.calls().stream()
             .filter(call -> call.isOfMainPhase() && precedesEnd(call.request()))
             .toList();
-    List<Call> writes = mainCalls.stream().filter(Call::hasPayload).toList();
+    List<Call> writes =
+        mainCalls.stream().filter(Call::hasPayload).limit(MAX_SUPPORTING_CALLS + 1).toList();
     supportingCalls =
         Stream.of(mainCalls, writes)
             .filter(candidates -> candidates.size() <= MAX_SUPPORTING_CALLS)
@@ -66,6 +72,19 @@ public final class Focus {
     OptionalLong value = evidence.subjectValue();
     subject = new Subject(evidence.subjectKey(), value.isPresent() ? value : findOnlyInput());
     serversNameKey = serverMessages.stream().anyMatch(subject::isAddressedBy);
+    addOverlappingCalls();
+  }
+
+  private void addOverlappingCalls() {
+    Map<String, List<Call>> openByNode = new HashMap<>();
+    for (Call call : run.calls()) {
+      List<Call> open = openByNode.computeIfAbsent(call.node(), unused -> new ArrayList<>());
+      open.removeIf(earlier -> !earlier.spans(call.request()));
+      if (!open.isEmpty()) {
+        overlappingCalls.addAll(List.of(open.get(0), call));
+      }
+      open.add(call);
+    }
   }
 
   /**
@@ -240,8 +259,6 @@ public final class Focus {
 
   /** Returns whether the node had no other client's request to serve during a call. */
   public boolean isOnlyOpenCall(Call call) {
-    return run.calls().stream()
-        .filter(other -> other.node().equals(call.node()) && !other.equals(call))
-        .noneMatch(other -> call.spans(other.request()) || other.spans(call.request()));
+    return !overlappingCalls.contains(call);
   }
 }

@@ -33,6 +33,7 @@ public final class RecordedRun {
   private final Transcript transcript;
   private final List<RecordedMessage> serverMessages = new ArrayList<>();
   private final List<Call> calls = new ArrayList<>();
+  private final List<RecordedMessage> firstCausesById = new ArrayList<>();
 
   /** The requests with each ID. Only a node that reuses or omits IDs has more than one. */
   private final Map<RequestId, List<RecordedMessage>> requestsById = new HashMap<>();
@@ -47,6 +48,7 @@ public final class RecordedRun {
       if (!linkToRequest(message) && (message.msgId() != null || message.isToService())) {
         addRequest(message);
       }
+      firstCausesById.add(causeOf(message).map(this::firstCauseOf).orElse(message));
     }
   }
 
@@ -121,6 +123,13 @@ public final class RecordedRun {
       cause = causeOf(cause.get());
     }
     return causes;
+  }
+
+  /**
+   * Returns the message that began a message's chain of causes, which may be the message itself.
+   */
+  public RecordedMessage firstCauseOf(RecordedMessage message) {
+    return firstCausesById.get((int) message.id());
   }
 
   /** Returns whether the nodes have reported which of their code sent their messages. */
