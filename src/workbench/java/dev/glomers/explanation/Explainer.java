@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -68,13 +69,21 @@ public final class Explainer {
    * @param transcript the messages of that run
    */
   public static Optional<Explanation> explain(Run run, Transcript transcript, Figures limits) {
+    return explain(run, transcript, limits, shown -> {});
+  }
+
+  /** Does the same, and lets the caller add source lines and fields to the chosen messages. */
+  public static Optional<Explanation> explain(
+      Run run, Transcript transcript, Figures limits, Consumer<List<RecordedMessage>> addDetails) {
     if (!run.valid()) {
-      return Optional.of(explain(run.gravestAnomaly(), new RecordedRun(run, transcript)));
+      return Optional.of(
+          explain(run.gravestAnomaly(), new RecordedRun(run, transcript), addDetails));
     }
     List<String> exceeded = run.measured().overLimit(limits);
     return exceeded.isEmpty()
         ? Optional.empty()
-        : Optional.of(explainLimits(exceeded, limits, new RecordedRun(run, transcript)));
+        : Optional.of(
+            explainLimits(exceeded, limits, new RecordedRun(run, transcript), addDetails));
   }
 
   /** Returns an explanation that has only an anomaly, because the run's messages are not known. */
@@ -103,7 +112,8 @@ public final class Explainer {
         LIMIT, /* isCause= */ false, String.join("; ", exceededLimits), details, /* rule= */ "");
   }
 
-  private static Explanation explain(Anomaly anomaly, RecordedRun run) {
+  private static Explanation explain(
+      Anomaly anomaly, RecordedRun run, Consumer<List<RecordedMessage>> addDetails) {
     AnomalyKind kind = AnomalyKinds.named(anomaly.kind());
     Focus focus = new Focus(run, kind.gravity(), anomaly.evidence());
     ValuePath path = new ValuePath(focus);
@@ -115,6 +125,7 @@ public final class Explainer {
     path.findErasure().ifPresent(erasure -> leads.addAll(erasure.exchange()));
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
     List<RecordedMessage> slice = Slice.select(focus, path, facts, leads);
+    addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
     List<Wait> blocked = waits.describe();
     List<Wait> blockedOrSilent =
@@ -228,7 +239,11 @@ public final class Explainer {
   }
 
   /** Shows the commonest messages if there are too many, and else the path of the slowest value. */
-  private static Explanation explainLimits(List<String> exceeded, Figures limits, RecordedRun run) {
+  private static Explanation explainLimits(
+      List<String> exceeded,
+      Figures limits,
+      RecordedRun run,
+      Consumer<List<RecordedMessage>> addDetails) {
     boolean hasTooManyMessages =
         run.run().serverMessagesPerOperation()
             >= limits.find(Figure.MSGS_PER_OP).orElse(Double.MAX_VALUE);
@@ -242,8 +257,9 @@ public final class Explainer {
         hasTooManyMessages && run.transcript().isComplete()
             ? List.of(Facts.countMessagesByType(run))
             : List.of();
-    List<Row> rows =
-        Timeline.rows(focus, Slice.select(focus, new ValuePath(focus), facts, List.of()), facts);
+    List<RecordedMessage> slice = Slice.select(focus, new ValuePath(focus), facts, List.of());
+    addDetails.accept(slice);
+    List<Row> rows = Timeline.rows(focus, slice, facts);
     List<String> details = slowest.map(Evidence::summary).stream().toList();
     return new Explanation(
         headlineOf(exceeded, details),

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -161,8 +162,8 @@ final class Execution {
   }
 
   /** Makes the nodes report which of their code sends each message. */
-  void recordOrigins() {
-    world.recordOrigins();
+  void recordOrigins(LongPredicate isDetailedAt) {
+    world.recordOrigins(isDetailedAt);
   }
 
   void continueAfterBrokenInvariant() {

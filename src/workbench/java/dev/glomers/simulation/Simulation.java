@@ -16,6 +16,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class Simulation {
 
   private boolean recordsCoverage;
   private boolean recordsOrigins;
+  private LongPredicate isDetailedAt = timeNanos -> true;
   private boolean continuesAfterBrokenInvariant;
   private List<Intervention> interventions = List.of();
 
@@ -165,6 +167,15 @@ public final class Simulation {
    */
   public Simulation withOrigins() {
     return modifiedCopy(copy -> copy.recordsOrigins = true);
+  }
+
+  /**
+   * Returns a copy {@linkplain #withOrigins with origins} whose Java nodes take stack traces and
+   * expose their fields only at some times, in nanoseconds. At other times they report the cause of
+   * each message, which costs little.
+   */
+  public Simulation withDetailsOnlyAt(LongPredicate times) {
+    return withOrigins().modifiedCopy(copy -> copy.isDetailedAt = times);
   }
 
   /**
@@ -328,7 +339,7 @@ public final class Simulation {
       execution.provokeWeaknesses();
     }
     if (recordsOrigins) {
-      execution.recordOrigins();
+      execution.recordOrigins(isDetailedAt);
     }
     if (continuesAfterBrokenInvariant) {
       execution.continueAfterBrokenInvariant();
@@ -368,6 +379,7 @@ public final class Simulation {
     copy.part = part;
     copy.recordsCoverage = recordsCoverage;
     copy.recordsOrigins = recordsOrigins;
+    copy.isDetailedAt = isDetailedAt;
     copy.continuesAfterBrokenInvariant = continuesAfterBrokenInvariant;
     copy.interventions = interventions;
     copy.director = director;

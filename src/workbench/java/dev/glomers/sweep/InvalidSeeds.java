@@ -19,9 +19,13 @@ public final class InvalidSeeds {
    * The seeds that fail in one way.
    *
    * @param lowestSeeds the first few of those seeds, in ascending order
-   * @param anomaly the gravest anomaly of the lowest seed
+   * @param run the run of the lowest seed
    */
-  public record Group(long count, List<Long> lowestSeeds, Anomaly anomaly) {
+  public record Group(long count, List<Long> lowestSeeds, Run run) {
+    public Anomaly anomaly() {
+      return run.gravestAnomaly();
+    }
+
     long lowestSeed() {
       return lowestSeeds.get(0);
     }
@@ -33,14 +37,14 @@ public final class InvalidSeeds {
               .limit(MAX_NAMED_SEEDS)
               .toList();
       return new Group(
-          count + other.count, seeds, lowestSeed() < other.lowestSeed() ? anomaly : other.anomaly);
+          count + other.count, seeds, lowestSeed() < other.lowestSeed() ? run : other.run);
     }
 
     /** Returns a phrase such as {@code lost in seeds 1, 4, 5, 8, 9 and 12 more}. */
     public String describe() {
       String seeds = lowestSeeds.stream().map(String::valueOf).collect(Collectors.joining(", "));
       long unnamed = count - lowestSeeds.size();
-      return anomaly.kind()
+      return anomaly().kind()
           + (count == 1 ? " in seed " : " in seeds ")
           + seeds
           + (unnamed == 0 ? "" : " and " + unnamed + " more");
@@ -52,7 +56,7 @@ public final class InvalidSeeds {
   void add(Run invalid) {
     Anomaly gravest = invalid.gravestAnomaly();
     groupsByKind.merge(
-        gravest.kind(), new Group(1, List.of(invalid.seed()), gravest), Group::merge);
+        gravest.kind(), new Group(1, List.of(invalid.seed()), invalid), Group::merge);
   }
 
   long count() {

@@ -49,7 +49,7 @@ public final class Sweep {
   private long failedCount;
 
   /** The lowest seed whose run did not pass; null while every run has passed. */
-  private @Nullable Long firstFailedSeed;
+  private @Nullable Run firstFailedRun;
 
   /** The run with the lowest seed; null until a run is added. */
   private @Nullable Run firstRun;
@@ -104,8 +104,8 @@ public final class Sweep {
     }
     if (!passes(run)) {
       failedCount++;
-      if (firstFailedSeed == null || run.seed() < firstFailedSeed) {
-        firstFailedSeed = run.seed();
+      if (firstFailedRun == null || run.seed() < firstFailedRun.seed()) {
+        firstFailedRun = run;
       }
     }
     if (!run.valid()) {
@@ -229,10 +229,15 @@ public final class Sweep {
    * seed.
    */
   public long representativeSeed() {
+    return representativeRun().seed();
+  }
+
+  /** Returns the run of the {@linkplain #representativeSeed representative seed}. */
+  public Run representativeRun() {
     return invalidSeeds
         .gravest()
-        .map(InvalidSeeds.Group::lowestSeed)
-        .orElseGet(() -> firstFailedSeed == null ? firstRun().seed() : firstFailedSeed);
+        .map(InvalidSeeds.Group::run)
+        .orElseGet(() -> firstFailedRun == null ? firstRun() : firstFailedRun);
   }
 
   /** Names the test and the representative seed, such as {@code 3c-broadcast, seed 7}. */

@@ -7,7 +7,10 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.report.ExplanationPrinter;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Figures;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.session.simulate.LargeRun;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.workload.Anomaly;
@@ -31,9 +34,12 @@ import java.util.List;
  * }</pre>
  *
  * <p>The whole cluster runs once, on the calling thread and on a virtual clock. A breakpoint in a
- * handler therefore stops all nodes, and no timeout expires during the pause.
+ * handler therefore stops all nodes, and no timeout expires during the pause. Only a failing run of
+ * more than 5,000 operations is repeated, to find the source lines for its explanation.
  */
 public final class Replay {
+  private static final int MAX_OPERATIONS_OF_SMALL_RUN = 5_000;
+
   private Replay() {}
 
   /**
@@ -48,15 +54,21 @@ public final class Replay {
         saved.module() == null, file + " is the failure of a Go or Rust node, and not of a bean");
     TestSpec spec = saved.toSpec(null);
     Part part = PartSelector.select(spec).get(0);
-    Transcript transcript = Transcript.withFields();
+    OfficialTest test = spec.applyOptionsTo(part.tests().get(0));
+    boolean isSmall =
+        test.find(TestOption.OPERATIONS).orElse(List.of()).size() <= MAX_OPERATIONS_OF_SMALL_RUN;
+    Simulation simulation = Simulation.of(part, test).continuingAfterBrokenInvariant();
+    Transcript transcript = isSmall ? Transcript.withFields() : new Transcript();
     Run run =
-        Simulation.of(part, spec.applyOptionsTo(part.tests().get(0)))
-            .continuingAfterBrokenInvariant()
-            .withOrigins()
+        simulation
+            .withDetailsOnlyAt(timeNanos -> isSmall)
             .run(saved.seed(), transcript)
             .without(anomaly -> isOtherWeakness(anomaly, saved));
     if (!run.valid()) {
-      Explanation explanation = Explainer.explain(run, transcript, Figures.NONE).orElseThrow();
+      Explanation explanation =
+          isSmall
+              ? Explainer.explain(run, transcript, Figures.NONE).orElseThrow()
+              : new LargeRun(simulation, run, transcript).explain(Figures.NONE).orElseThrow();
       throw new AssertionError(toText(explanation.withSourceText(SourceFiles::read)));
     }
   }

@@ -12,6 +12,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.simulate.LargeRun;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.SourceLine;
@@ -262,6 +263,24 @@ class QuickBuildTest {
     SourceLine cited = ((Row.Message) explanation.rows().get(1)).stack().get(0);
     Path file = starter.root().resolve("src/main/java").resolve(cited.path());
     assertThat(Files.readAllLines(file).get(cited.number() - 1)).contains(citedText);
+  }
+
+  @Test
+  void largeRunShowsTheSameFieldsAndExitsAsASmallRun() throws Exception {
+    starter.writeEcho(
+        "int count; Json wrong() {\nreturn Json.of(7);\n}",
+        "if (++count == 3) request = new EchoBody(wrong());");
+
+    List<Explanation> explanations =
+        QuickBuild.runWith(
+            starter.project(),
+            () ->
+                List.of(
+                    LargeRun.record(shortEchoTest(), 1).explain(Figures.NONE).orElseThrow(),
+                    Explainer.explain(shortEchoTest(), 1, Figures.NONE).orElseThrow()));
+
+    assertThat(explanations.get(0)).isEqualTo(explanations.get(1));
+    assertThat(explanations.get(0).rows().toString()).contains("count = 3 (was 2)");
   }
 
   @Test

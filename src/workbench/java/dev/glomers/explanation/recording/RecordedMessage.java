@@ -30,7 +30,7 @@ public final class RecordedMessage {
 
   private final Packet packet;
   private final long sentNanos;
-  private final Origin origin;
+  private Origin origin;
   private final @Nullable Operation operation;
   private final @Nullable KvAccess access;
 
@@ -89,6 +89,12 @@ public final class RecordedMessage {
   /** Returns how the receiver's fields changed while it handled this message, if that is known. */
   public List<FieldChange> changedFields() {
     return changedFields;
+  }
+
+  /** Takes the source lines and the changed fields from this message in a repetition of the run. */
+  public void copyDetailsFrom(RecordedMessage repeated) {
+    origin = repeated.origin;
+    changedFields = repeated.changedFields;
   }
 
   void markDropped(long timeNanos, String reason) {

@@ -60,8 +60,8 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
   /** A seed that does not repeat its run gets this many runs to fail again with source lines. */
   private static final int MAX_RUNS_TO_FAIL_AGAIN = 10;
 
-  /** Recording the source lines of a larger run can take minutes, so that is left to its replay. */
-  private static final long MAX_MESSAGES_WITH_SOURCE_LINES = 30_000;
+  /** Recording all source lines of a larger run can take minutes. See {@link LargeRun}. */
+  private static final long MAX_MESSAGES_OF_SMALL_RUN = 30_000;
 
   /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
   public Run run(long seed) {
@@ -198,7 +198,10 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
         isWorthShrinking(saveFile != null) && mayShrink.getAsBoolean()
             ? shrink(simulation, mayShrink, early -> preview.accept(() -> toReport.apply(early)))
             : Optional.empty();
-    return result.map(toReport).orElseGet(() -> FailureReport.of(sweep, explain(simulation)));
+    return result
+        .map(toReport)
+        .orElseGet(
+            () -> FailureReport.of(sweep, explain(simulation, sweep.representativeRun(), module)));
   }
 
   /**
@@ -238,15 +241,15 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
 
   /**
    * Saves a shrunk run of the representative seed, and explains that run. The explanation has
-   * source lines unless the run is still very large.
+   * source lines unless the nodes run a module and the run is still very large.
    */
   public FailureReport saveAndExplain(
       Shrinker.Failure shrunk, @Nullable Path saveFile, Optional<SavedModule> module) {
     Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
     Explanation repeated =
-        shrunk.run().messages() > MAX_MESSAGES_WITH_SOURCE_LINES
+        module.isPresent() && shrunk.run().messages() > MAX_MESSAGES_OF_SMALL_RUN
             ? shrunk.explanation().withSourceText(SourceFiles::read)
-            : explain(simulation.testing(shrunk.test()));
+            : explain(simulation.testing(shrunk.test()), shrunk.run(), module);
     if (!repeated.headline().sentence().equals(shrunk.explanation().headline().sentence())
         && DeterminismCheck.findDivergence(simulation.testing(shrunk.test()), shrunk.run().seed())
             .isPresent()) {
@@ -282,14 +285,16 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
     }
   }
 
-  private Explanation explain(Simulation simulation) {
-    long seed = sweep.representativeSeed();
+  private Explanation explain(Simulation simulation, Run run, Optional<SavedModule> module) {
+    long seed = run.seed();
     try (Progress progress = Progress.start(sweep.testCase().name())) {
       progress.show("explaining seed " + seed);
+      Optional<Explanation> explanation =
+          module.isEmpty() && run.messages() > MAX_MESSAGES_OF_SMALL_RUN
+              ? LargeRun.record(simulation, seed).explain(sweep.limits())
+              : Explainer.explain(simulation, seed, sweep.limits());
       // A seed that failed only the determinism check passes when it runs alone.
-      return Explainer.explain(simulation, seed, sweep.limits())
-          .orElseGet(sweep::explainWithoutMessages)
-          .withSourceText(SourceFiles::read);
+      return explanation.orElseGet(sweep::explainWithoutMessages).withSourceText(SourceFiles::read);
     }
   }
 

@@ -168,7 +168,8 @@ public interface Trace {
       long timeNanos, String node, Function<Json, @Nullable RegisterVersion> registers) {}
 
   /**
-   * Reports that a new incarnation of a simulated node runs a user's own beans.
+   * Reports that a new incarnation of a simulated node runs a user's own beans. A later report for
+   * the same node replaces the reader of the fields.
    *
    * @param fields reads the current fields of these beans, as short texts by their names. The trace
    *     may call this function during any later event.

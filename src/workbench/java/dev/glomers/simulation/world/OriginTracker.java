@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * without such a line, as in a retry, the message cites the lines that set the running timer, or
  * that sent the request whose reply is being handled. A reply cites the {@linkplain MethodExits
  * exit} that made it, or else the one that returned its stage. The line that registered the handler
- * is the last resort.
+ * is the last resort. An event that is not detailed takes no stack traces, so only its replies have
+ * a line.
  *
  * <p><b>Causes.</b> The cause is the message that is being handled. A timer keeps the cause only if
  * the handling of a message set it. A timer that another timer set has no cause, so a periodic task
@@ -41,6 +42,8 @@ final class OriginTracker {
   /** The lines that sent each request of this node that has no reply yet, by {@code msg_id}. */
   private final Map<Long, List<SourceLine>> linesByRequestId = new HashMap<>();
 
+  private final Map<@Nullable Throwable, List<SourceLine>> linesByRegistration = new HashMap<>();
+
   /** The handler of each request whose stage has not completed, oldest first. */
   private final Map<RequestId, Origin> unfinishedHandlers = new LinkedHashMap<>();
 
@@ -48,17 +51,23 @@ final class OriginTracker {
   private Origin event = Origin.UNKNOWN;
 
   private boolean isTimerEvent;
+  private boolean isDetailedEvent;
 
   private MethodExits exits = new MethodExits();
 
   /** The lines of the reply that the runtime is about to send, or null if it is sending none. */
   private @Nullable List<SourceLine> replyLines;
 
-  /** Wraps an event, so that the user's methods report their exits while it runs. */
-  Runnable recordingExits(Runnable task) {
+  /** Wraps an event. If the event is detailed, the user's methods report their exits during it. */
+  Runnable wrapEvent(Runnable task, boolean isDetailed) {
     return () -> {
+      isDetailedEvent = isDetailed;
       exits = new MethodExits();
-      exits.recordDuring(task);
+      if (isDetailed) {
+        exits.recordDuring(task);
+      } else {
+        task.run();
+      }
     };
   }
 
@@ -70,7 +79,10 @@ final class OriginTracker {
 
   /** Wraps the task of a timer that the running code is setting. */
   Runnable wrapTimerTask(Runnable task) {
-    Origin setter = new Origin(isTimerEvent ? Origin.NO_CAUSE : event.causeId(), currentLines());
+    // A chain of retries passes on the lines of the detailed event that began it.
+    boolean continuesChain = isTimerEvent && !event.stack().isEmpty();
+    List<SourceLine> lines = isDetailedEvent || continuesChain ? currentLines() : List.of();
+    Origin setter = new Origin(isTimerEvent ? Origin.NO_CAUSE : event.causeId(), lines);
     return () -> {
       begin(setter, /* isTimer= */ true);
       task.run();
@@ -96,12 +108,20 @@ final class OriginTracker {
     return lines.isEmpty() ? fallback : lines;
   }
 
-  /** Records that the running code sends a message, and returns the message's origin. */
-  Origin recordSend(byte[] line, int length) {
+  /**
+   * Records that the running code sends a message, and returns the message's origin.
+   *
+   * @param isRejected whether the receiver is unknown. Such a message is an anomaly, so it always
+   *     gets its lines.
+   */
+  Origin recordSend(byte[] line, int length, boolean isRejected) {
     if (replyLines != null) {
       Origin origin = new Origin(event.causeId(), replyLines);
       replyLines = null;
       return origin;
+    }
+    if (!isDetailedEvent && !isRejected) {
+      return new Origin(event.causeId(), List.of());
     }
     List<SourceLine> lines = currentLines();
     Long msgId = Codec.decode(line, 0, length - 1).msgId();
@@ -137,8 +157,9 @@ final class OriginTracker {
   }
 
   /** Omits the callers of a registration, which ran at the start and say nothing of a request. */
-  private static List<SourceLine> handlerLine(@Nullable Throwable registration) {
-    return linesOr(registration, List.of()).stream().limit(1).toList();
+  private List<SourceLine> handlerLine(@Nullable Throwable registration) {
+    return linesByRegistration.computeIfAbsent(
+        registration, site -> linesOr(site, List.of()).stream().limit(1).toList());
   }
 
   /**

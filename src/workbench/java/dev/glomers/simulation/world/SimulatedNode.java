@@ -116,8 +116,15 @@ public final class SimulatedNode extends ServerNode {
     if (challenge instanceof Inspectable registers) {
       world.trace().exposedRegisters(nowNanos(), id(), key -> readRegister(registers, key));
     }
+    exposeFields();
+  }
+
+  /** Gives the trace a reader of the beans' fields, which finds none while details are off. */
+  private void exposeFields() {
     if (BeanFields.isUserClass(challenge().getClass())) {
-      world.trace().exposedFields(nowNanos(), id(), this::readFields);
+      world
+          .trace()
+          .exposedFields(nowNanos(), id(), world.recordsDetailsNow() ? this::readFields : Map::of);
     }
   }
 
@@ -286,18 +293,25 @@ public final class SimulatedNode extends ServerNode {
     private final @Nullable OriginTracker origins =
         world.recordsOrigins() ? new OriginTracker() : null;
 
+    /** Whether the world recorded details at the time of the latest event. */
+    private boolean isDetailed = world.recordsDetailsNow();
+
     Incarnation(RandomGenerator random) {
       this.random = random;
     }
 
     /** Runs code that calls the challenge. */
     void runEvent(Runnable event) {
+      if (origins != null && world.recordsDetailsNow() != isDetailed) {
+        isDetailed = !isDetailed;
+        exposeFields();
+      }
       world
           .eventRunner()
           .run(
               id(),
               log,
-              () -> runUnlessFatal(origins == null ? event : origins.recordingExits(event)));
+              () -> runUnlessFatal(origins == null ? event : origins.wrapEvent(event, isDetailed)));
     }
 
     private void runUnlessFatal(Runnable event) {
@@ -323,7 +337,8 @@ public final class SimulatedNode extends ServerNode {
         return;
       }
       if (origins != null) {
-        world.trace().writes(nowNanos(), id(), origins.recordSend(line, length));
+        boolean isRejected = !world.network().isKnown(dest);
+        world.trace().writes(nowNanos(), id(), origins.recordSend(line, length, isRejected));
       }
       SimulatedNode.this.send(id(), dest, line, length);
     }

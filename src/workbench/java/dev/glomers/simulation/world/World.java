@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,7 @@ public final class World {
   private final List<String> challengeLogLines = new ArrayList<>();
   private int nextClientNumber;
   private boolean recordsOrigins;
+  private LongPredicate isDetailedAt = timeNanos -> true;
   private Runnable endlessLoopListener = () -> {};
 
   /**
@@ -90,9 +92,18 @@ public final class World {
     return trace;
   }
 
-  /** Asks the nodes, before they start, to report {@link Trace#writes} for all their output. */
-  public void recordOrigins() {
+  /**
+   * Asks the nodes, before they start, to report {@link Trace#writes} for all their output.
+   *
+   * @param isDetailedAt selects the times at which Java nodes take stack traces and expose fields
+   */
+  public void recordOrigins(LongPredicate isDetailedAt) {
     recordsOrigins = true;
+    this.isDetailedAt = isDetailedAt;
+  }
+
+  boolean recordsDetailsNow() {
+    return isDetailedAt.test(nowNanos());
   }
 
   public boolean recordsOrigins() {
