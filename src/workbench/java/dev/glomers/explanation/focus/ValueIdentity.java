@@ -31,15 +31,16 @@ final class ValueIdentity {
     this.source = source.request();
     valueFields.addAll(fieldsWithValue(subject, source.request()));
     // Requests of another type have another sort of number, unless they write to the same keys.
-    List<RecordedMessage> otherSorts =
-        focus.run().calls().stream()
-            .filter(call -> !call.type().equals(source.type()))
-            .map(Call::request)
-            .filter(request -> request.body().get("key").isMissing())
-            .filter(request -> !request.numbers().isEmpty())
-            .toList();
-    otherSorts.forEach(request -> request.body().fieldNames().forEach(valueFields::remove));
-    if (otherSorts.isEmpty()) {
+    Set<String> otherTypes = new HashSet<>();
+    for (Call call : focus.run().calls()) {
+      RecordedMessage request = call.request();
+      boolean isNewType = !call.type().equals(source.type()) && !otherTypes.contains(call.type());
+      if (isNewType && request.body().get("key").isMissing() && !request.numbers().isEmpty()) {
+        otherTypes.add(call.type());
+        request.body().fieldNames().forEach(valueFields::remove);
+      }
+    }
+    if (otherTypes.isEmpty()) {
       valueFields.add("value");
     }
   }

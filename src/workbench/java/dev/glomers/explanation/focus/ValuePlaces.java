@@ -50,9 +50,6 @@ final class ValuePlaces {
 
   /** Returns whether a message has the value's number under other keys, and not under its own. */
   boolean isAboutOtherKeys(RecordedMessage message) {
-    if (subject.key().isEmpty()) {
-      return false;
-    }
     List<Long> keys =
         occurrencesIn(message).stream()
             .filter(each -> each.number() == subject.value().orElseThrow())
