@@ -10,10 +10,11 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.session.simulate.LargeRun;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.SavedFailure;
 import dev.glomers.spec.TestSpec;
@@ -21,6 +22,7 @@ import dev.glomers.support.error.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Turns a saved failure into a test. {@code glomers check} and {@code glomers simulate --save}
@@ -34,11 +36,14 @@ import java.util.List;
  * }</pre>
  *
  * <p>The whole cluster runs once, on the calling thread and on a virtual clock. A breakpoint in a
- * handler therefore stops all nodes, and no timeout expires during the pause. Only a failing run of
- * more than 5,000 operations is repeated, to find the source lines for its explanation.
+ * handler therefore stops all nodes, and no timeout expires during the pause. In a run of more than
+ * 5,000 operations, the explanation has full source lines only for the last 500.
  */
 public final class Replay {
   private static final int MAX_OPERATIONS_OF_SMALL_RUN = 5_000;
+
+  /** Stack traces are slow, and shrinking ends a saved run soon after its anomaly. */
+  private static final int DETAILED_OPERATIONS_OF_LARGE_RUN = 500;
 
   private Replay() {}
 
@@ -55,22 +60,33 @@ public final class Replay {
     TestSpec spec = saved.toSpec(null);
     Part part = PartSelector.select(spec).get(0);
     OfficialTest test = spec.applyOptionsTo(part.tests().get(0));
-    boolean isSmall =
-        test.find(TestOption.OPERATIONS).orElse(List.of()).size() <= MAX_OPERATIONS_OF_SMALL_RUN;
-    Simulation simulation = Simulation.of(part, test).continuingAfterBrokenInvariant();
-    Transcript transcript = isSmall ? Transcript.withFields() : new Transcript();
+    Transcript transcript = Transcript.withFields();
     Run run =
-        simulation
-            .withDetailsOnlyAt(timeNanos -> isSmall)
-            .run(saved.seed(), transcript)
+        run(Simulation.of(part, test).continuingAfterBrokenInvariant(), saved.seed(), transcript)
             .without(anomaly -> isOtherWeakness(anomaly, saved));
     if (!run.valid()) {
-      Explanation explanation =
-          isSmall
-              ? Explainer.explain(run, transcript, Figures.NONE).orElseThrow()
-              : new LargeRun(simulation, run, transcript).explain(Figures.NONE).orElseThrow();
+      Explanation explanation = Explainer.explain(run, transcript, Figures.NONE).orElseThrow();
       throw new AssertionError(toText(explanation.withSourceText(SourceFiles::read)));
     }
+  }
+
+  /** Runs a seed once, and records source lines and fields as far as they are affordable. */
+  static Run run(Simulation simulation, long seed, Transcript transcript) {
+    int operationCount = simulation.test().find(TestOption.OPERATIONS).orElse(List.of()).size();
+    if (operationCount <= MAX_OPERATIONS_OF_SMALL_RUN) {
+      return simulation.withOrigins().run(seed, transcript);
+    }
+    AtomicInteger remaining = new AtomicInteger(operationCount);
+    Trace countdown =
+        new Trace() {
+          @Override
+          public void invoked(long timeNanos, Operation operation) {
+            remaining.decrementAndGet();
+          }
+        };
+    return simulation
+        .withDetailsOnlyAt(timeNanos -> remaining.get() < DETAILED_OPERATIONS_OF_LARGE_RUN)
+        .run(seed, Trace.all(transcript, countdown));
   }
 
   private static boolean isOtherWeakness(Anomaly anomaly, SavedFailure saved) {
