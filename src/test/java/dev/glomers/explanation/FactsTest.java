@@ -8,11 +8,15 @@ import dev.glomers.explanation.corpus.ScriptedBug;
 import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Exposures;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,5 +130,44 @@ class FactsTest {
     ExplainedRun explained = ExplainedRun.of(bug.simulation(test), 1, bug.limits());
 
     assertThat(explained.explanation().orElseThrow().factKinds()).contains(Fact.Kind.OVERWRITE);
+  }
+
+  /** Message 1 has offset 0, so the entry that erases it has the number 1 as its offset. */
+  @Test
+  void offsetThatEqualsALostMessageDoesNotHideTheOverwrite() {
+    Map<String, Integer> sizes = new HashMap<>();
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("send")) {
+            String key = request.field("key").asText();
+            int offset = sizes.merge(key, 1, Integer::sum) - 1;
+            request.rpc(
+                "lin-kv",
+                "'type':'write','key':'log-%s','value':[[%d,%s]]"
+                    .formatted(key, offset, request.field("msg")),
+                written -> request.acknowledge(",'offset':" + offset));
+          } else if (request.type().equals("poll")) {
+            pollKeyZero(request);
+          } else {
+            request.acknowledge(request.type().startsWith("list") ? ",'offsets':{}" : "");
+          }
+        };
+    Bug bug = new ScriptedBug("kafka", 1, handler);
+    OfficialTest test = bug.test().but().with(TestOption.KEY_COUNT, 1).rate(20).build();
+
+    ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 2, bug.limits());
+
+    assertThat(explained.explanation().orElseThrow().factKinds()).contains(Fact.Kind.OVERWRITE);
+  }
+
+  private static void pollKeyZero(ClientRequest poll) {
+    poll.rpc(
+        "lin-kv",
+        "'type':'read','key':'log-0'",
+        read -> {
+          int firstOffset = poll.field("offsets").path("0").asInt(Integer.MAX_VALUE);
+          boolean isWanted = read.at("/value/0/0").asInt(-1) >= firstOffset;
+          poll.acknowledge(",'msgs':{%s}".formatted(isWanted ? "'0':" + read.get("value") : ""));
+        });
   }
 }

@@ -70,6 +70,15 @@ class SliceTest {
   }
 
   @Test
+  void lostAddOfALongRunShowsADroppedMessage() {
+    Bug bug = CounterBug.COUNTER_SENDS_DELTAS_ONCE;
+
+    for (long seed = 1; seed <= 4; seed++) {
+      assertThat(rowsOf(bug, bug.test(), seed)).contains("DROPPED");
+    }
+  }
+
+  @Test
   void lostAddShowsTheAddThatGaveUp() {
     Bug bug = CounterBug.COUNTER_GIVES_UP_AFTER_TWO_ATTEMPTS;
 

@@ -18,10 +18,8 @@ import java.util.Optional;
  */
 final class FactHints {
   private static final String MISSING_KEY =
-      "A key does not exist until it is written. Treat that error as an empty value.";
-  private static final String STALE_MISSING_KEY =
-      "The key exists, but this store may answer from a time before it was written. Handle error"
-          + " 20 like any other stale read.";
+      "A key does not exist until it is written, and an outdated seq-kv may say so even afterwards."
+          + " Treat that error as an empty value.";
 
   private static final String RETRY =
       "A message can be lost at any time. Use a timeout, and retry until the receiver"
@@ -117,7 +115,7 @@ final class FactHints {
           Optional.of(
               "A plain write replaces whatever was stored in the meantime. Use cas, and start again"
                   + " when it fails.");
-      case STALE_REPLY -> forStaleReply(cited(fact));
+      case STALE_REPLY -> Optional.of(forStaleReply(cited(fact).src()));
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
       case BACKLOG ->
           when(
@@ -142,17 +140,15 @@ final class FactHints {
     };
   }
 
-  private static Optional<String> forStaleReply(RecordedMessage reply) {
-    return Optional.of(
-        reply.src().equals("seq-kv")
-            ? "seq-kv may answer from the past. Write a unique value before a read that must be recent."
-            : reply.src()
-                + " may answer from the past. Use lin-kv for a read that must be recent.");
+  private static String forStaleReply(String store) {
+    return store.equals("seq-kv")
+        ? "seq-kv may answer from the past. Write a unique value before a read that must be recent."
+        : store + " may answer from the past. Use lin-kv for a read that must be recent.";
   }
 
   private static Optional<String> forErrorPassedOn(RecordedMessage error) {
-    if (isFromStore(error) && error.isError(ErrorCode.KEY_DOES_NOT_EXIST)) {
-      return Optional.of(keyExists(error) ? STALE_MISSING_KEY : MISSING_KEY);
+    if (error.access().isPresent() && error.isError(ErrorCode.KEY_DOES_NOT_EXIST)) {
+      return Optional.of(MISSING_KEY);
     }
     return when(
         isCasConflict(error), "A refused cas is normal. Read again and retry instead of failing.");
@@ -171,16 +167,7 @@ final class FactHints {
     return focus.run().message(fact.messageIds().get(0)).orElseThrow();
   }
 
-  private static boolean isFromStore(RecordedMessage reply) {
-    return reply.request().filter(RecordedMessage::isToService).isPresent();
-  }
-
-  /** Returns whether the key had a value when a store replied, whatever the reply says. */
-  private static boolean keyExists(RecordedMessage reply) {
-    return reply.access().filter(access -> access.newest() != null).isPresent();
-  }
-
   private static boolean isCasConflict(RecordedMessage reply) {
-    return isFromStore(reply) && reply.isError(ErrorCode.PRECONDITION_FAILED);
+    return reply.access().isPresent() && reply.isError(ErrorCode.PRECONDITION_FAILED);
   }
 }

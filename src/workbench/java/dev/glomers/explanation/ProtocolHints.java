@@ -104,12 +104,10 @@ final class ProtocolHints {
     } else if (violation instanceof ProtocolViolation.UnknownDestination) {
       return "dest must be one of the node_ids from init, which begin at n0, the src of a request,"
           + " or a store such as seq-kv.";
-
     } else if (violation instanceof ProtocolViolation.SecondReply reply) {
       return reply.requestType().equals("init")
           ? "Reply to init once. If your library replies for you, your handler must not."
           : "Reply to each request once.";
-
     } else if (violation instanceof ProtocolViolation.InitTimedOut timeout) {
       if (timeout.isComputing()) {
         return "All nodes start at the same time, and share this machine's cores. Make the start cheaper, or look for an endless loop.";

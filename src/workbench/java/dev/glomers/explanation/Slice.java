@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  * What became of a value that was never sent?   offerNearestDrop
  * Why was each of these messages sent?          offerCauses
  * What had peers told the node that failed?     offerInputs
+ * Which amount may have missed that node?       offerLastDrop
  * What did the nodes do for these requests?     offerEffects
  * What do the nodes send in the background?     BackgroundWork.examples
  * To whom should a silent node have sent?       offerSetUp
@@ -115,6 +116,9 @@ final class Slice {
     boolean showsOtherWork = cited.stream().noneMatch(RecordedMessage::isBetweenServers);
     if (showsOtherWork && focus.gravity().isAboutData()) {
       focus.failingCall().ifPresent(slice::offerInputs);
+    }
+    if (showsOtherWork && focus.evidence().expectedSum().isPresent()) {
+      slice.offerLastDrop();
     }
     slice.offerEffects(leads);
     if (showsOtherWork && focus.gravity() != Gravity.BROKEN_PROTOCOL) {
@@ -223,6 +227,14 @@ final class Slice {
       offer(example.get().request().exchange());
       storeWork.writesFor(example.get()).forEach(write -> offer(write.request().exchange()));
     }
+  }
+
+  private void offerLastDrop() {
+    focus.serverMessages().stream()
+        .filter(drop -> drop.wasDropped() && !drop.numbers().isEmpty())
+        .filter(drop -> focus.failingNode().equals(Optional.of(drop.dest())))
+        .reduce((earlier, later) -> later)
+        .ifPresent(drop -> addIfRoom(List.of(drop)));
   }
 
   /** Offers the client's call that led to a message, and the message's most direct causes. */

@@ -14,14 +14,13 @@ import java.util.TreeMap;
 /** Finds the requests to stores that matter among those that nodes sent for clients' calls. */
 final class StoreWork {
   private final Focus focus;
-  private final List<StoreCall> accesses;
   private final boolean hasOrigins;
   private final NavigableMap<Long, StoreCall> accessesByRequestId = new TreeMap<>();
 
   StoreWork(Focus focus) {
     this.focus = focus;
-    accesses = StoreCall.among(focus.serverMessages());
-    accesses.forEach(access -> accessesByRequestId.put(access.request().id(), access));
+    StoreCall.among(focus.serverMessages())
+        .forEach(access -> accessesByRequestId.put(access.request().id(), access));
     hasOrigins = focus.run().hasOrigins();
   }
 
@@ -34,7 +33,7 @@ final class StoreWork {
   List<RecordedMessage> accessesToDamagedKey(List<RecordedMessage> cited) {
     List<List<StoreCall>> byCall = focus.calls().stream().map(this::accessesFor).toList();
     Optional<StoreCall> damage =
-        accesses.stream()
+        accessesByRequestId.values().stream()
             .filter(access -> cited.contains(access.request()))
             .findFirst()
             .or(() -> findLastSharedWrite(byCall));

@@ -48,7 +48,7 @@ public final class Sweep {
   /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
   private long failedCount;
 
-  /** The lowest seed whose run did not pass; null while every run has passed. */
+  /** The run with the lowest seed that did not pass; null while every run has passed. */
   private @Nullable Run firstFailedRun;
 
   /** The run with the lowest seed; null until a run is added. */

@@ -41,6 +41,17 @@ class BodyTextTest {
   }
 
   @Test
+  void casThatAppendsDoesNotLookLikeAReplacement() {
+    assertThat(describe("n0", "lin-kv", "'type':'cas','from':[#],'to':[#,15]"))
+        .isEqualTo("cas from=[…,15] to=[…,15,15]");
+  }
+
+  @Test
+  void textThatOnlyBeginsWithJsonIsShortenedAsText() {
+    assertThat(describe("n0", "n1", "'type':'copy','text':'[1,2] and #'")).contains("[1,2] and");
+  }
+
+  @Test
   void topologyShowsTheNeighborsOfItsReceiver() {
     assertThat(
             describe(

@@ -23,9 +23,7 @@ import java.util.stream.Stream;
  */
 final class StoreFacts {
   private static final int MAX_VALUE_LENGTH = 24;
-
-  /** The most accesses that are tried as a fact's example, because each try searches the run. */
-  private static final int MAX_EXAMPLES_TO_TRY = 20;
+  private static final int MAX_WRITES_TO_CHECK = 20;
 
   private final Focus focus;
   private final ValuePath path;
@@ -61,7 +59,7 @@ final class StoreFacts {
 
   private Optional<Fact> explainValue() {
     if (focus.collidingCalls().isEmpty()) {
-      return path.target().flatMap(this::explainMissingValue);
+      return path.source().isEmpty() ? Optional.empty() : explainMissingValue(focus.calls().get(0));
     }
     return findOverwrite(
         calls.stream()
@@ -81,8 +79,7 @@ final class StoreFacts {
             .noneMatch(call -> call.spans(read.get().request()) && call.spans(write.request()))) {
       return false;
     }
-    JsonTree content = write.result().unquoted();
-    long position = content.integer().orElse((long) content.elements().size());
+    long position = write.result().integer().orElse((long) entriesOf(write).size());
     long value = focus.subject().value().orElseThrow();
     return (position == value || position == value + 1)
         && !focus.isAboutAnotherKey(write.request());
@@ -121,19 +118,28 @@ final class StoreFacts {
     return !hasValue(call) && call.previousWrite().filter(this::hasValue).isPresent();
   }
 
+  /** The first number of a pair in a list is an offset, and may equal the value by chance. */
   private boolean hasValue(StoreCall call) {
-    return Subject.contains(List.of(call.result()), focus.subject().value().orElseThrow());
+    List<JsonTree> contents = new ArrayList<>(entriesOf(call));
+    contents.replaceAll(
+        entry -> entry.isArray() && entry.elements().size() == 2 ? entry.get(1) : entry);
+    long value = focus.subject().value().orElseThrow();
+    return call.result().isInteger(value) || Subject.contains(contents, value);
   }
 
-  /**
-   * Finds a write without cas, among some harmful writes, whose sender did not know the old value.
-   */
+  /** Returns the entries of a call's value, which may be a list inside an object. */
+  private static List<JsonTree> entriesOf(StoreCall call) {
+    JsonTree stored = call.result().unquoted();
+    boolean isWrapper = stored.fieldNames().size() == 1 && stored.get(0).isArray();
+    return (isWrapper ? stored.get(0) : stored).elements();
+  }
+
+  /** Finds a harmful write without cas whose sender had not read the value that it replaced. */
   private Optional<Fact> findOverwrite(Stream<StoreCall> harmful) {
     return harmful
         .filter(write -> write.isPlainWrite() && write.isEffectiveWrite())
         .filter(write -> write.previousWrite().isPresent())
-        .filter(write -> !write.basis().equals(write.previousWrite()))
-        .limit(MAX_EXAMPLES_TO_TRY)
+        .limit(MAX_WRITES_TO_CHECK)
         .filter(write -> !hasReadReplacedValue(write))
         .findFirst()
         .map(this::describeOverwrite);
@@ -160,10 +166,8 @@ final class StoreFacts {
                 replaced.node(),
                 write.node());
     List<RecordedMessage> context = new ArrayList<>(List.of(replaced.request()));
-    write
-        .basis()
-        .filter(StoreCall::isRead)
-        .ifPresent(read -> context.addAll(read.reply().exchange()));
+    Optional<StoreCall> read = write.basis().filter(StoreCall::isRead);
+    read.ifPresent(found -> context.addAll(found.reply().exchange()));
     return Fact.of(Kind.OVERWRITE, sentence, write.request()).withContext(context);
   }
 

@@ -87,29 +87,28 @@ public final class BodyText {
   /** Describes one side of a cas by the first part in which it differs from the other side. */
   private static String describeChange(JsonTree value, JsonTree other) {
     String text = value.toString();
-    if (text.length() <= MIN_VALUE_LENGTH || value.elements().isEmpty()) {
+    if (text.length() <= 3 * MIN_VALUE_LENGTH || value.elements().isEmpty()) {
       int change = Arrays.mismatch(text.toCharArray(), other.toString().toCharArray());
       boolean skipsStart = value.isString() && change > MIN_VALUE_LENGTH;
       return cut(
           skipsStart ? "\"…" + text.substring(text.offsetByCodePoints(change, -3)) : text,
           3 * MIN_VALUE_LENGTH);
     }
-    // An appended element is compared with the end of the shorter list, which is shown beside it.
     IntFunction<JsonTree> counterpart =
-        i ->
-            value.isObject()
-                ? other.get(value.fieldNames().get(i))
-                : other.get(Math.min(i, other.elements().size() - 1));
-    int index = 0;
-    while (index < value.elements().size() - 1
-        && value.get(index).toString().equals(counterpart.apply(index).toString())) {
-      index++;
-    }
-    String name = value.isObject() ? value.fieldNames().get(index) + ":" : "";
+        i -> value.isObject() ? other.get(value.fieldNames().get(i)) : other.get(i);
+    int size = value.elements().size();
+    int change =
+        IntStream.range(0, size)
+            .filter(i -> !value.get(i).toString().equals(counterpart.apply(i).toString()))
+            .findFirst()
+            .orElse(size);
+    // In a list, the element before the change tells an append from a replacement.
     return join(
         value,
-        Set.of(index)::contains,
-        i -> name + describeChange(value.get(i), counterpart.apply(i)));
+        i -> i == change || (i == change - 1 && value.isArray()),
+        i ->
+            (value.isObject() ? value.fieldNames().get(i) + ":" : "")
+                + describeChange(value.get(i), counterpart.apply(i)));
   }
 
   /** Returns a value in about the given number of characters. */

@@ -38,7 +38,8 @@ public final class JsonTree {
   /** Parses a text. The result is missing if the text is not JSON or is nested too deeply. */
   static JsonTree parse(String json) {
     try (JsonParser parser = JSON.createParser(json)) {
-      return parser.nextToken() == null ? MISSING : read(parser);
+      JsonTree tree = parser.nextToken() == null ? MISSING : read(parser);
+      return parser.nextToken() == null ? tree : MISSING;
     } catch (IOException notJson) {
       return MISSING;
     }
