@@ -89,8 +89,12 @@ class FactsTest {
 
   /** All values are one list in a store. Either the writers race, or only the readers lag. */
   @ParameterizedTest
-  @CsvSource({"lin-kv, OVERWRITE", "seq-kv, STALE_REPLY"})
-  void missingValueIsFollowedThroughItsStore(String store, Fact.Kind kind) {
+  @CsvSource({
+    "lin-kv, %s, OVERWRITE",
+    "lin-kv, {\"list\":%s}, OVERWRITE",
+    "seq-kv, %s, STALE_REPLY"
+  })
+  void missingValueIsFollowedThroughItsStore(String store, String format, Fact.Kind kind) {
     List<Integer> allValues = new ArrayList<>();
     Consumer<ClientRequest> handler =
         request ->
@@ -99,7 +103,8 @@ class FactsTest {
                 "'type':'read','key':'values'",
                 read -> {
                   List<Integer> values = new ArrayList<>();
-                  read.path("value").forEach(value -> values.add(value.asInt()));
+                  read.at(format.contains("list") ? "/value/list" : "/value")
+                      .forEach(value -> values.add(value.asInt()));
                   if (request.type().equals("read")) {
                     request.acknowledge(",'messages':" + values);
                     return;
@@ -108,7 +113,7 @@ class FactsTest {
                   longer.add(request.field("message").asInt());
                   request.rpc(
                       store,
-                      "'type':'write','key':'values','value':" + longer,
+                      "'type':'write','key':'values','value':" + format.formatted(longer),
                       written -> request.acknowledge(""));
                 });
     Bug bug = new ScriptedBug("broadcast", 5, handler);
@@ -152,10 +157,10 @@ class FactsTest {
             request.acknowledge(request.type().startsWith("list") ? ",'offsets':{}" : "");
           }
         };
-    Bug bug = new ScriptedBug("kafka", 1, handler);
+    Bug bug = new ScriptedBug("kafka", 2, handler);
     OfficialTest test = bug.test().but().with(TestOption.KEY_COUNT, 1).rate(20).build();
 
-    ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 2, bug.limits());
+    ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 3, bug.limits());
 
     assertThat(explained.explanation().orElseThrow().factKinds()).contains(Fact.Kind.OVERWRITE);
   }

@@ -150,7 +150,7 @@ class HintsTest {
     Explanation explanation = new ScriptedBug("g-counter", 5, handler).explain(1);
 
     assertThat(explanation.factKinds()).contains(Fact.Kind.ERROR_PASSED_ON);
-    assertThat(explanation.hint()).contains("outdated seq-kv");
+    assertThat(explanation.hint()).startsWith("The key exists");
   }
 
   @ParameterizedTest

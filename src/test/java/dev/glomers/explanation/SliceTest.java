@@ -70,12 +70,19 @@ class SliceTest {
   }
 
   @Test
-  void lostAddOfALongRunShowsADroppedMessage() {
-    Bug bug = CounterBug.COUNTER_SENDS_DELTAS_ONCE;
+  void lostAddShowsTheDroppedTotalThatNothingReplaced() {
+    Bug bug = CounterBug.COUNTER_GOSSIPS_ONLY_ON_ADD;
+    OfficialTest test = bug.test().but().nodeCount(5).rate(10).build();
 
-    for (long seed = 1; seed <= 4; seed++) {
-      assertThat(rowsOf(bug, bug.test(), seed)).contains("DROPPED");
-    }
+    assertThat(
+            LongStream.rangeClosed(1, 8)
+                .mapToObj(seed -> ExplainedRun.of(bug.simulation(test), seed, Figures.NONE))
+                .flatMap(run -> run.explanation().stream()))
+        .isNotEmpty()
+        .allSatisfy(
+            explanation ->
+                assertThat(rowsOf(explanation))
+                    .containsPattern("→ (n\\d) .* DROPPED(?s).*\\1 → c\\d+ read_ok"));
   }
 
   @Test

@@ -17,10 +17,6 @@ import java.util.Optional;
  * what the hint presumes.
  */
 final class FactHints {
-  private static final String MISSING_KEY =
-      "A key does not exist until it is written, and an outdated seq-kv may say so even afterwards."
-          + " Treat that error as an empty value.";
-
   private static final String RETRY =
       "A message can be lost at any time. Use a timeout, and retry until the receiver"
           + " acknowledges.";
@@ -39,10 +35,7 @@ final class FactHints {
     /** Two calls got the same result, which had to be unique. */
     COLLISION,
 
-    /** A reply has wrong data of any other sort. */
-    WRONG_RESULT,
-
-    /** The anomaly is neither about data nor about a failed call, as with a malformed reply. */
+    /** The anomaly is of any other sort, such as a wrong number or a malformed reply. */
     OTHER
   }
 
@@ -67,7 +60,7 @@ final class FactHints {
     if (focus.isReplyMissing() || focus.failingCall().filter(Call::hasFailed).isPresent()) {
       return Symptom.FAILED_CALL;
     }
-    return focus.gravity().isAboutData() ? Symptom.WRONG_RESULT : Symptom.OTHER;
+    return Symptom.OTHER;
   }
 
   /** Returns the hint of the first fact that bears on the anomaly. */
@@ -91,7 +84,7 @@ final class FactHints {
               "The Reply of Maelstrom's Go library rounds such numbers. Send a string.");
       case FLOOD ->
           when(
-              shows(Symptom.FAILED_CALL, Symptom.LOSS, Symptom.OTHER),
+              shows(Symptom.FAILED_CALL, Symptom.LOSS) || !focus.gravity().isAboutData(),
               "Look for a message that is forwarded or retried without end.");
       case KILLED ->
           when(
@@ -148,7 +141,11 @@ final class FactHints {
 
   private static Optional<String> forErrorPassedOn(RecordedMessage error) {
     if (error.access().isPresent() && error.isError(ErrorCode.KEY_DOES_NOT_EXIST)) {
-      return Optional.of(MISSING_KEY);
+      return Optional.of(
+          error.access().get().newest() == null
+              ? "A key does not exist until it is written. Treat that error as an empty value."
+              : "The key exists, but this store may answer from a time before it was written."
+                  + " Handle error 20 like any other stale read.");
     }
     return when(
         isCasConflict(error), "A refused cas is normal. Read again and retry instead of failing.");

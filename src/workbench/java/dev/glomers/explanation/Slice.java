@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * What became of a value that was never sent?   offerNearestDrop
  * Why was each of these messages sent?          offerCauses
  * What had peers told the node that failed?     offerInputs
- * Which amount may have missed that node?       offerLastDrop
+ * Which amount may have missed that node?       offerLastDrops
  * What did the nodes do for these requests?     offerEffects
  * What do the nodes send in the background?     BackgroundWork.examples
  * To whom should a silent node have sent?       offerSetUp
@@ -118,7 +118,7 @@ final class Slice {
       focus.failingCall().ifPresent(slice::offerInputs);
     }
     if (showsOtherWork && focus.evidence().expectedSum().isPresent()) {
-      slice.offerLastDrop();
+      focus.failingCall().ifPresent(slice::offerLastDrops);
     }
     slice.offerEffects(leads);
     if (showsOtherWork && focus.gravity() != Gravity.BROKEN_PROTOCOL) {
@@ -229,12 +229,13 @@ final class Slice {
     }
   }
 
-  private void offerLastDrop() {
+  /** Offers the last data that each server sent to a call's node, if the network dropped it. */
+  private void offerLastDrops(Call call) {
+    Map<String, RecordedMessage> lastBySender = new LinkedHashMap<>();
     focus.serverMessages().stream()
-        .filter(drop -> drop.wasDropped() && !drop.numbers().isEmpty())
-        .filter(drop -> focus.failingNode().equals(Optional.of(drop.dest())))
-        .reduce((earlier, later) -> later)
-        .ifPresent(drop -> addIfRoom(List.of(drop)));
+        .filter(message -> message.dest().equals(call.node()) && !message.numbers().isEmpty())
+        .forEach(message -> lastBySender.put(message.src(), message));
+    addIfRoom(lastBySender.values().stream().filter(RecordedMessage::wasDropped).toList());
   }
 
   /** Offers the client's call that led to a message, and the message's most direct causes. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public final class StoreCall {
   }
 
   static Set<String> locationsOf(Stream<StoreCall> calls) {
-    return calls.map(StoreCall::location).collect(Collectors.toSet());
+    return calls.map(StoreCall::location).collect(Collectors.toCollection(HashSet::new));
   }
 
   private static String locationOf(KvAccess access) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +80,7 @@ final class StoreFacts {
             .noneMatch(call -> call.spans(read.get().request()) && call.spans(write.request()))) {
       return false;
     }
-    long position = write.result().integer().orElse((long) entriesOf(write).size());
+    long position = contentOf(write).integer().orElse((long) contentOf(write).elements().size());
     long value = focus.subject().value().orElseThrow();
     return (position == value || position == value + 1)
         && !focus.isAboutAnotherKey(write.request());
@@ -91,20 +92,16 @@ final class StoreFacts {
    */
   private Optional<Fact> explainMissingValue(Call target) {
     Set<String> locations = StoreCall.locationsOf(calls.stream().filter(this::storesValue));
-    for (StoreCall read : StoreCall.lastSeenBy(target, calls)) {
-      if (locations.contains(read.location())
-          && read.isRead()
-          && target.spans(read.request())
-          && !hasValue(read)) {
-        return lacksStoredValue(read)
-            ? Optional.of(describeStaleReply(read))
-            : findOverwrite(
-                calls.stream()
-                    .filter(call -> call.location().equals(read.location()))
-                    .filter(call -> call.result().unquoted().isArray() && lacksStoredValue(call)));
-      }
-    }
-    return Optional.empty();
+    Stream<StoreCall> reads = calls.stream().filter(StoreCall::isRead);
+    locations.retainAll(
+        StoreCall.locationsOf(reads.filter(read -> target.spans(read.reply()) && !hasValue(read))));
+    Predicate<StoreCall> losesValue =
+        call -> locations.contains(call.location()) && lacksStoredValue(call);
+    return StoreCall.lastSeenBy(target, calls).stream()
+        .filter(losesValue.and(read -> read.isRead() && target.spans(read.request())))
+        .findFirst()
+        .map(this::describeStaleReply)
+        .or(() -> findOverwrite(calls.stream().filter(losesValue.and(StoreFacts::hasList))));
   }
 
   private boolean storesValue(StoreCall write) {
@@ -120,18 +117,21 @@ final class StoreFacts {
 
   /** The first number of a pair in a list is an offset, and may equal the value by chance. */
   private boolean hasValue(StoreCall call) {
-    List<JsonTree> contents = new ArrayList<>(entriesOf(call));
+    List<JsonTree> contents =
+        new ArrayList<>(hasList(call) ? contentOf(call).elements() : List.of(call.result()));
     contents.replaceAll(
         entry -> entry.isArray() && entry.elements().size() == 2 ? entry.get(1) : entry);
-    long value = focus.subject().value().orElseThrow();
-    return call.result().isInteger(value) || Subject.contains(contents, value);
+    return Subject.contains(contents, focus.subject().value().orElseThrow());
   }
 
-  /** Returns the entries of a call's value, which may be a list inside an object. */
-  private static List<JsonTree> entriesOf(StoreCall call) {
+  private static boolean hasList(StoreCall call) {
+    return contentOf(call).isArray();
+  }
+
+  /** Returns a call's value, without the quotes or the object of one field around it. */
+  private static JsonTree contentOf(StoreCall call) {
     JsonTree stored = call.result().unquoted();
-    boolean isWrapper = stored.fieldNames().size() == 1 && stored.get(0).isArray();
-    return (isWrapper ? stored.get(0) : stored).elements();
+    return stored.fieldNames().size() == 1 ? stored.get(0) : stored;
   }
 
   /** Finds a harmful write without cas whose sender had not read the value that it replaced. */
@@ -139,6 +139,7 @@ final class StoreFacts {
     return harmful
         .filter(write -> write.isPlainWrite() && write.isEffectiveWrite())
         .filter(write -> write.previousWrite().isPresent())
+        .filter(write -> !write.basis().equals(write.previousWrite()))
         .limit(MAX_WRITES_TO_CHECK)
         .filter(write -> !hasReadReplacedValue(write))
         .findFirst()
@@ -148,8 +149,8 @@ final class StoreFacts {
   private boolean hasReadReplacedValue(StoreCall write) {
     StoreCall replaced = write.previousWrite().orElseThrow();
     return calls.stream()
-        .filter(
-            call -> call.node().equals(write.node()) && call.location().equals(write.location()))
+        .filter(call -> call.node().equals(write.node()))
+        .filter(call -> call.location().equals(write.location()))
         .filter(read -> read.isRead() && read.reply().arrivedBefore(write.request()))
         .anyMatch(read -> Objects.equals(read.access().result(), replaced.access().result()));
   }
