@@ -120,6 +120,31 @@ class LookalikeFactsTest {
     add.rpc("lin-kv", "'type':'read','key':'k'", error -> add.after(500, () -> readForever(add)));
   }
 
+  /** Each broadcast replaces a notice that only n0 reads. The replies of n1 omit a value. */
+  @Test
+  void overwriteOfAKeyThatOnlyAnotherNodeReadsIsNotBlamed() {
+    List<Integer> values = new ArrayList<>();
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("broadcast")) {
+            values.add(request.field("message").asInt());
+            String notice =
+                "'type':'write','key':'news','value':[" + request.field("message") + "]";
+            request.rpc("lin-kv", notice, written -> request.acknowledge(""));
+            return;
+          }
+          if (request.nodeId().equals("n0")) {
+            request.rpc("lin-kv", "'type':'read','key':'news'", notice -> {});
+          }
+          List<Integer> known =
+              values.stream().skip(request.nodeId().equals("n1") ? 1 : 0).toList();
+          request.after(50, () -> request.acknowledge(",'messages':" + known));
+        };
+
+    assertThat(new ScriptedBug("broadcast", 5, handler).explain(1).factKinds())
+        .doesNotContain(Fact.Kind.OVERWRITE);
+  }
+
   /** The nodes share their values by other means than plain numbers, and lose the first value. */
   @Test
   void nothingIsSaidAboutMessagesIfValuesAreEncoded() {

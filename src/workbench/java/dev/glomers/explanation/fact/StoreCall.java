@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +91,7 @@ public final class StoreCall {
   }
 
   static Set<String> locationsOf(Stream<StoreCall> calls) {
-    return calls.map(StoreCall::location).collect(Collectors.toCollection(HashSet::new));
+    return calls.map(StoreCall::location).collect(Collectors.toSet());
   }
 
   private static String locationOf(KvAccess access) {

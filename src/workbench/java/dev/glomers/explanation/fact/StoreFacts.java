@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -92,16 +91,18 @@ final class StoreFacts {
    */
   private Optional<Fact> explainMissingValue(Call target) {
     Set<String> locations = StoreCall.locationsOf(calls.stream().filter(this::storesValue));
-    Stream<StoreCall> reads = calls.stream().filter(StoreCall::isRead);
-    locations.retainAll(
-        StoreCall.locationsOf(reads.filter(read -> target.spans(read.reply()) && !hasValue(read))));
-    Predicate<StoreCall> losesValue =
-        call -> locations.contains(call.location()) && lacksStoredValue(call);
-    return StoreCall.lastSeenBy(target, calls).stream()
-        .filter(losesValue.and(read -> read.isRead() && target.spans(read.request())))
-        .findFirst()
+    List<StoreCall> reads =
+        StoreCall.lastSeenBy(target, calls).stream()
+            .filter(call -> call.isRead() && target.spans(call.request()))
+            .filter(read -> locations.contains(read.location()) && !hasValue(read))
+            .toList();
+    Set<String> damaged = StoreCall.locationsOf(reads.stream());
+    Stream<StoreCall> lists =
+        calls.stream().filter(call -> damaged.contains(call.location()) && hasList(call));
+    Optional<StoreCall> stale = reads.stream().filter(this::lacksStoredValue).findFirst();
+    return stale
         .map(this::describeStaleReply)
-        .or(() -> findOverwrite(calls.stream().filter(losesValue.and(StoreFacts::hasList))));
+        .or(() -> findOverwrite(lists.filter(this::lacksStoredValue)));
   }
 
   private boolean storesValue(StoreCall write) {
