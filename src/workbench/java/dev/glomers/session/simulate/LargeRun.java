@@ -20,16 +20,16 @@ import java.util.TreeSet;
  * as the run itself, so the run records only its messages and their causes. Once the explanation
  * has chosen its few messages, a repetition records the source lines and the fields for just those.
  */
-record LargeRun(Simulation simulation, Run run, Transcript transcript) {
+public record LargeRun(Simulation simulation, Run run, Transcript transcript) {
   /** Runs a seed without stack traces and fields. */
-  static LargeRun record(Simulation simulation, long seed) {
+  public static LargeRun record(Simulation simulation, long seed) {
     Transcript transcript = new Transcript();
     Run run = simulation.withDetailsOnlyAt(timeNanos -> false).run(seed, transcript);
     return new LargeRun(simulation, run, transcript);
   }
 
   /** Returns the explanation, or empty if the run is valid and within the limits. */
-  Optional<Explanation> explain(Figures limits) {
+  public Optional<Explanation> explain(Figures limits) {
     return Explainer.explain(run, transcript, limits, this::addDetails);
   }
 
