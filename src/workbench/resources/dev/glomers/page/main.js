@@ -259,7 +259,7 @@ const CLICKS = {
   json: () => changed(view.showsJson = !view.showsJson),
   toDiagram: () => switchView(true), toAnimation: () => switchView(false),
   verdict: () => ui.results.scrollIntoView(),
-  official: () => load(withSolution(new URLSearchParams({ part: view.run.setting.part, v: 2 }), solutionOf(view.run.setting)), ui.refusal),
+  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: 2 }), programOf(view.run)), ui.refusal),
   links: event => choose(pointedAt(cluster.lines, event)?.link ?? []),
 };
 const KEYS = {

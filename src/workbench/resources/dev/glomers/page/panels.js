@@ -111,21 +111,23 @@ function drawLists(run) {
   write(ui.pace, view.speed === Infinity ? "top" : view.speed + " ×");
 }
 
-/** The solution of a run: "tuned", "textbook", or the name of a challenge or of the user's module. */
-const solutionOf = ({ module, solution, properties }) => module ?? (solution === "tuned" ? properties["glomers.challenge"] ?? solution : solution);
+const programOf = run => programs.ofRun(run.setting, view.address);
 
 function drawSolutions(run) {
-  const { part } = run.setting, solution = solutionOf(run.setting);
+  const current = programOf(run), faults = run.setting.options["--nemesis"].split(",");
+  // Our solutions cannot repeat a test with faults that only a module supports, such as preemption.
+  const needsModule = faults.some(fault => run.setting.faults?.includes(fault) && !given.faults.includes(fault));
+  const offered = needsModule ? [current] : programs.ofPart(run.setting.part, current);
   // A recording or a live run cannot be switched, and may be of the user's own program.
-  fill(ui.solutions, [run], () => !isSimulated || run.setting.module ? [solution !== "tuned" && make("a", solution, { ariaCurrent: true })]
-    : solutionLinks(view.address, [...new Set([...guides.hasTextbook(part) ? ["textbook"] : [], "tuned", solution])], solution));
-  ui.home.hash = solution === "textbook" ? "solution=textbook" : "";
+  fill(ui.solutions, [run], () => !isSimulated ? [current.name !== "tuned" && make("a", current.name, { ariaCurrent: true })]
+    : offered.map(program => tabLink(labelOf(program), withProgram(view.address, program), isSameProgram(program, current))));
+  ui.home.href = "#" + (programs.startTabs().find(tab => tab.preference === preferenceFor(current))?.address ?? "");
 }
 
 /** Whether a run is the one that the guide to its part and solution suggests. */
-function isSuggestedRun({ setting }) {
-  const solution = solutionOf(setting), { suggestion } = isSimulated && !setting.module ? guides.describe(setting.part, solution) : {};
-  return Boolean(suggestion) && isSameRun(view.address, guides.addressOf(setting.part, solution, suggestion));
+function isSuggestedRun(run) {
+  const { part } = run.setting, program = programOf(run), { suggestion } = isSimulated ? guides.describe(part, program) : {};
+  return Boolean(suggestion) && isSameRun(view.address, guides.addressOf(part, program, suggestion));
 }
 
 const showsDiagram = () => view.prefersDiagram && view.run.failures.length > 0;
@@ -142,13 +144,13 @@ function drawFailure(run) {
 }
 
 function bannerRows(run) {
-  const { part } = run.setting, solution = solutionOf(run.setting), [failure] = run.failures;
-  const { task, summary, suggestion } = isSimulated && !run.setting.module ? guides.describe(part, solution) : { task: guides.describe(part, solution).task };
+  const { part } = run.setting, program = programOf(run), [failure] = run.failures;
+  const { task, summary, suggestion } = isSimulated ? guides.describe(part, program) : { task: guides.describe(part, program).task };
   const isSuggested = isSuggestedRun(run);
   return [
     ["Note", view.notice], ["Task", task], ["Solution", summary],
     ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
-    ["Try", suggestion && !isSuggested && !failure && suggestionLink(part, solution, suggestion)],
+    ["Try", suggestion && !isSuggested && !failure && suggestionLink(part, program, suggestion)],
     ["Failure", failure && make("b.bad", failure.sentence)],
   ].filter(([, content]) => content).map(([label, content]) => make("p", make("b.label", label), " ", make("span", content)));
 }

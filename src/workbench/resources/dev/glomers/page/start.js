@@ -1,35 +1,35 @@
 // How a run is chosen: from the parts, by settings, by a link, or by a saved failure.
 
-import { Guides, isSameRun, withSolution } from "./modules/guides.js";
+import { Guides, isSameRun } from "./modules/guides.js";
+import { isSameProgram, labelOf, preferenceFor, Programs, withProgram } from "./modules/programs.js";
 
-const guides = new Guides(given.guides, given.parts ?? [], given.textbook ?? []);
-const SOLUTION_LABELS = new Map([["textbook", "Textbook"], ["tuned", "Tuned"]]);
+const guides = new Guides(given.guides, given.parts ?? []);
+const programs = new Programs(given);
 
 const textOf = address => String(address).replaceAll("+", "%20");
 
-/** Links that open an address with each of the solutions. */
-const solutionLinks = (address, solutions, current) => solutions.map(solution => make("a", SOLUTION_LABELS.get(solution) ?? solution,
-  { href: "#" + textOf(withSolution(address, solution)), ariaCurrent: solution === current }));
+const tabLink = (label, address, ariaCurrent) => make("a", label, { href: "#" + textOf(address), ariaCurrent });
 
 /** A link to the suggested run, followed by what will happen in that run. */
-const suggestionLink = (part, solution, suggestion) =>
-  [make("a", suggestion.action, { href: "#" + textOf(guides.addressOf(part, solution, suggestion)) }), " ", suggestion.outcome];
+const suggestionLink = (part, program, suggestion) =>
+  [make("a", suggestion.action, { href: "#" + textOf(guides.addressOf(part, program, suggestion)) }), " ", suggestion.outcome];
 
-function partCard(part, preferredSolution) {
-  const solution = guides.hasTextbook(part) ? preferredSolution : "tuned", isFirst = part === guides.parts[0];
-  const { title, task, summary, suggestion } = guides.describe(part, solution);
+function partCard(part, preference) {
+  const program = programs.preferred(part, preference), isFirst = part === guides.parts[0];
+  const { title, task, summary, suggestion } = guides.describe(part, program);
   return make(isFirst ? "div.card.first" : "div.card",
-    make("small", part, isFirst && " · begin here", solution !== preferredSolution && " · tuned solution only"),
-    make("h2", make("a", title ?? part, { href: "#" + textOf(guides.addressOf(part, solution)) })),
+    make("small", part, isFirst && " · begin here", program.isOwn ? " · " + labelOf(program)
+      : program.name !== preference && (preference === "own" ? " · our tuned solution" : " · tuned solution only")),
+    make("h2", make("a", title ?? part, { href: "#" + textOf(guides.addressOf(part, program)) })),
     task && make("p", task), summary && make("p.hint", summary),
-    suggestion && make("p.suggestion", make("b", "Try: "), suggestionLink(part, solution, suggestion)));
+    suggestion && make("p.suggestion", make("b", "Try: "), suggestionLink(part, program, suggestion)));
 }
 
 function drawStart(address) {
-  const solution = address.get("solution") === "textbook" ? "textbook" : "tuned";
-  ui.choosing.hidden = !guides.textbookParts.length;
-  fill(ui.preference, [solution], () => solutionLinks(new URLSearchParams(), [...SOLUTION_LABELS.keys()], solution));
-  fill(ui.parts, [solution], () => guides.parts.map(part => partCard(part, solution)));
+  const tabs = programs.startTabs(), { preference } = tabs.find(tab => tab.preference === address.get("solution")) ?? tabs.at(-1);
+  ui.choosing.hidden = !programs.textbookParts.length;
+  fill(ui.preference, [preference], () => tabs.map(tab => tabLink(tab.label, tab.address, tab.preference === preference)));
+  fill(ui.parts, [preference], () => guides.parts.map(part => partCard(part, preference)));
 }
 
 /** The file may have been saved on Windows, have remarks below, and a seed beyond JavaScript's numbers. */

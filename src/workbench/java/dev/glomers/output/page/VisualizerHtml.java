@@ -3,10 +3,12 @@ package dev.glomers.output.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.part.Part;
+import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.NodeKind;
+import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.support.text.TextResources;
 import java.io.ByteArrayOutputStream;
@@ -50,12 +52,20 @@ public final class VisualizerHtml {
 
   private VisualizerHtml() {}
 
-  /** Returns a visualizer that offers these parts and requests simulated runs from its server. */
-  public static String forServer(List<Part> parts) {
-    return render(
-        DEFAULT_TITLE,
-        ALLOW_OWN_SERVER,
-        Map.of("source", "server", "parts", namesOf(parts), "textbook", namesWithTextbook(parts)));
+  /**
+   * Returns a visualizer that offers these parts and requests simulated runs from its server.
+   *
+   * @param started the {@code part}, {@code name} and {@code address} of the user's program with
+   *     which the server was started, or an empty map if it was started with one of our solutions
+   */
+  public static String forServer(List<Part> parts, Map<String, String> started) {
+    Map<String, Object> sourceData = new TreeMap<>();
+    sourceData.put("source", "server");
+    sourceData.put("parts", namesOf(parts));
+    sourceData.put("textbook", namesWithTextbook(parts));
+    sourceData.put("configured", configuredChallenges(parts));
+    sourceData.put("started", started);
+    return render(DEFAULT_TITLE, ALLOW_OWN_SERVER, sourceData);
   }
 
   /** Returns a visualizer that follows a {@link LiveRun} of real processes through its server. */
@@ -99,6 +109,15 @@ public final class VisualizerHtml {
 
   private static List<String> namesWithTextbook(List<Part> parts) {
     return namesOf(parts.stream().filter(part -> part.textbookChallenge().isPresent()).toList());
+  }
+
+  /** Returns, by part, the user's challenge that runs in place of our tuned solution. */
+  private static Map<String, String> configuredChallenges(List<Part> parts) {
+    return parts.stream()
+        .map(part -> part.with(Map.of(Solution.PROPERTY, Solution.TUNED.name())))
+        .filter(part -> !part.challenge().equals(Solution.NO_CHALLENGE))
+        .filter(part -> !WhoseNodes.isOurs(part.challenge()))
+        .collect(Collectors.toMap(Part::name, Part::challenge));
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.text.Notice;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -47,11 +48,17 @@ public final class WatchSession {
       SimulatedRun run = toRun(address, view);
       // Copy overridden properties into the URL, so that it shows the same run in any environment.
       run.part().overridden().forEach(address::setProperty);
-      if (program == null && !WhoseNodes.isOurs(run.part().challenge())) {
-        // The page would otherwise present the user's bean as our tuned solution.
+      boolean isOwnBean = program == null && !WhoseNodes.isOurs(run.part().challenge());
+      if (isOwnBean) {
+        // Outside the user's project, the URL would otherwise run our tuned solution.
         address.setProperty(Solution.PROPERTY, run.part().challenge());
       }
-      try (VisualizerServer server = serve(listenAddress, view)) {
+      Map<String, String> started = Map.of();
+      if (isOwnBean || view != null) {
+        String name = view == null ? run.part().challenge() : view.name();
+        started = Map.of("part", run.part().name(), "name", name, "address", address.toString());
+      }
+      try (VisualizerServer server = serve(listenAddress, view, started)) {
         Notice.print(
             "the nodes run " + WhoseNodes.nameOf(run.part(), Optional.ofNullable(program)));
         System.out.println(server.url() + "#" + address);
@@ -81,9 +88,14 @@ public final class WatchSession {
    * @param module the only module that an address can ask for, or null if there is none
    */
   public static VisualizerServer serve(ListenAddress listenAddress, @Nullable ModuleView module) {
+    return serve(listenAddress, module, /* started= */ Map.of());
+  }
+
+  private static VisualizerServer serve(
+      ListenAddress listenAddress, @Nullable ModuleView module, Map<String, String> started) {
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return listenAddress.listen(
-        VisualizerHtml.forServer(Parts.find().matching(PartSelector.ALL)),
+        VisualizerHtml.forServer(Parts.find().matching(PartSelector.ALL), started),
         address -> {
           SimulatedRun run = toRun(address.withTunedAsDefault(), module);
           return sink -> new ServedRun(run, sink).stream();

@@ -1,6 +1,10 @@
 // Finds what guides.json says about a part and a solution, and builds the links to its runs.
 // GuidesTest runs every suggestion in that file, and checks the outcome that it promises.
 
+import { withoutViewpoint, withProgram } from "./programs.js";
+
+/** @typedef {import("./programs.js").Program} Program */
+
 /**
  * @typedef {object} Suggestion
  * @property {string} action what the link does, such as "Kill the leader."
@@ -35,32 +39,29 @@ export class Guides {
   /**
    * @param {GuidesFile} file
    * @param {string[]} parts the names of all parts, including those that a user has added
-   * @param {string[]} textbookParts the names of the parts that have a textbook solution
    */
-  constructor(file, parts, textbookParts) {
+  constructor(file, parts) {
     this.guideByPart = new Map(file.parts.map(guide => [guide.part, guide]));
     this.summaryByChallenge = new Map(Object.entries(file.challenges));
-    this.textbookParts = textbookParts;
     const guidedParts = [...this.guideByPart.keys()].filter(part => parts.includes(part));
     /** The names of all parts, in the order in which a learner should take them. */
     this.parts = [...new Set([...guidedParts, ...parts])];
   }
 
-  /** @param {string} part */
-  hasTextbook(part) {
-    return this.textbookParts.includes(part);
-  }
-
   /**
-   * Returns the texts about a part and one of its solutions. Each of them may be missing.
+   * Returns the texts about a part and a program. Each of them may be missing, and the user's own
+   * program has neither a summary nor a suggestion.
    *
    * @param {string} part
-   * @param {string} solution "tuned", "textbook" or the name of a challenge
+   * @param {Program} program
    * @returns {{title?: string, task?: string, summary?: string, suggestion?: Suggestion}}
    */
-  describe(part, solution) {
+  describe(part, { name, isOwn }) {
     const guide = this.guideByPart.get(part);
-    const { summary, challenge = solution, suggestion } = guide?.solutions[solution] ?? {};
+    if (isOwn) {
+      return { title: guide?.title, task: guide?.task };
+    }
+    const { summary, challenge = name, suggestion } = guide?.solutions[name] ?? {};
     return {
       title: guide?.title,
       task: guide?.task,
@@ -73,43 +74,22 @@ export class Guides {
    * Returns the address of a part's introductory run, or of a suggestion for that run.
    *
    * @param {string} part
-   * @param {string} solution
+   * @param {Program} program
    * @param {Suggestion} [suggestion]
    */
-  addressOf(part, solution, suggestion) {
-    const address = withSolution(new URLSearchParams({ part, v: "2" }), solution);
+  addressOf(part, program, suggestion) {
+    const address = withProgram(new URLSearchParams({ part, v: "2" }), program);
     const parameters = [this.guideByPart.get(part)?.setting, suggestion?.parameters].join("&");
     for (const [name, value] of new URLSearchParams(parameters)) {
       if (name === "do") {
         address.append(name, value);
-      } else {
+      } else if (!program.isOwn || !name.startsWith("glomers.")) {
+        // A guide's properties tune only our solutions.
         address.set(name, value);
       }
     }
     return address;
   }
-}
-
-/**
- * Returns the address of the same test with another solution, to be watched from the beginning.
- *
- * @param {URLSearchParams} address
- * @param {string} solution
- */
-export function withSolution(address, solution) {
-  const changed = withoutViewpoint(address);
-  // These properties would also select a solution, or would keep the tuning of an earlier step.
-  for (const name of address.keys()) {
-    if (/^glomers\.(solution|challenge|textbook\..+)$/.test(name)) {
-      changed.delete(name);
-    }
-  }
-  if (solution === "tuned") {
-    changed.delete("solution");
-  } else {
-    changed.set("solution", solution);
-  }
-  return changed;
 }
 
 /**
@@ -123,9 +103,4 @@ export function isSameRun(first, second) {
   firstRun.sort();
   secondRun.sort();
   return String(firstRun) === String(secondRun);
-}
-
-/** @param {URLSearchParams} address */
-function withoutViewpoint(address) {
-  return new URLSearchParams([...address].filter(([name]) => name !== "at" && name !== "follow"));
 }
