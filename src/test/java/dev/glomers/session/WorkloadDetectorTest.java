@@ -1,6 +1,7 @@
 package dev.glomers.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
@@ -14,16 +15,26 @@ import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
+import java.io.EOFException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkloadDetectorTest {
 
@@ -88,6 +99,75 @@ class WorkloadDetectorTest {
             brokenPartsOf(
                 (cluster, on) -> on.request(Read.class, request -> new ReadOk(List.of()))))
         .isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      textBlock =
+          """
+          # The receivers in each run: request, control, request again, longer control.
+          call to a store,            seq-kv,    '',     seq-kv,    '',     false
+          call to a peer,             n1,        '',     n2,        '',     false
+          call beside gossip,         n1 seq-kv, n1,     n1 seq-kv, n1,     false
+          call to another store,      lin-kv,    seq-kv, lin-kv,    seq-kv, false
+          gossip to a random peer,    n1,        n2,     n1,        n2,     true
+          timer at the end of a run,  seq-kv,    '',     seq-kv,    seq-kv, true
+          timer that rarely sends,    seq-kv,    '',     '',        '',     true
+          """)
+  void messageIsAnAttemptOnlyIfTheRequestCausesIt(
+      String name, String first, String second, String third, String fourth, boolean isRefused)
+      throws Exception {
+    Iterator<String> runs = List.of(first, second, third, fourth).iterator();
+    byte[] line = "{\"body\":{\"type\":\"read\"}}".getBytes(StandardCharsets.UTF_8);
+    TestRunner silentNodes =
+        (test, seed, trace) -> {
+          Run run = Simulation.of(test, unused -> (cluster, on) -> {}).run(seed, trace);
+          Stream.of(runs.next().split(" "))
+              .filter(receiver -> !receiver.isEmpty())
+              .forEach(receiver -> trace.sent(0, new Packet(0, "n0", receiver, line, 0)));
+          return run;
+        };
+    OfficialTest counter = OfficialTest.of("g-counter").build();
+
+    assertThat(new RefusalProbe(unused -> silentNodes, counter, Trace.NONE).isRefused())
+        .isEqualTo(isRefused);
+  }
+
+  @Test
+  void answeredChallengeIsProbedOnce() throws Exception {
+    AtomicInteger runs = new AtomicInteger();
+    byte[] reply = "{\"body\":{\"type\":\"echo_ok\"}}".getBytes(StandardCharsets.UTF_8);
+    TestRunner nodes =
+        (test, seed, trace) -> {
+          runs.incrementAndGet();
+          trace.sent(0, new Packet(0, "n0", "c1", reply, 0));
+          return Simulation.of(test, unused -> (cluster, on) -> {}).run(seed, trace);
+        };
+
+    assertThat(brokenPartsOf(unused -> nodes, "1")).isEmpty();
+    assertThat(runs).hasValue(1);
+  }
+
+  @Test
+  @Requires(Tool.PYTHON)
+  void quietExitBeforeInitShowsALibrary() {
+    assertThatThrownBy(() -> brokenPartsOfScript("pass")).isInstanceOf(EOFException.class);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"exit(1)", "import logging; logging.error('cannot start')"})
+  @Requires(Tool.PYTHON)
+  void otherExitBeforeInitIsACrash(String script) throws Exception {
+    assertThat(brokenPartsOfScript(script)).containsExactly("1-echo");
+  }
+
+  private static List<String> brokenPartsOfScript(String script) throws Exception {
+    UserProgram program =
+        new UserProgram(Path.of("python3"), UserProgram.Kind.FILE, null, List.of("-c", script));
+    try (RealProcesses nodes = RealProcesses.build(program)) {
+      return brokenPartsOf(adjustment -> nodes.runner(adjustment, StderrFilter.NONE), "1");
+    }
   }
 
   private static List<String> brokenPartsOf(Challenge challenge) throws Exception {

@@ -6,18 +6,20 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
+import java.io.EOFException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Records how a program reacts to the only request of a run: its replies, the errors on its stderr,
- * and its exit. Ordinary log lines and messages to peers are left out, because timers cause them
- * too.
+ * its exit, and its messages to peers and stores. Ordinary log lines are left out.
  */
 final class Reaction implements Trace {
   private static final Pattern NOT_SUPPORTED =
@@ -39,6 +41,7 @@ final class Reaction implements Trace {
 
   private final List<String> replies = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
+  private final Set<String> messageWords = new HashSet<>();
   private boolean hasStarted;
   private boolean hasExited;
 
@@ -51,6 +54,10 @@ final class Reaction implements Trace {
   public void sent(long timeNanos, Packet packet) {
     if (hasStarted && Packet.isClient(packet.dest())) {
       replies.add(packet.body());
+    } else if (Packet.isNode(packet.src())) {
+      String receiver = Packet.isNode(packet.dest()) ? "peer" : packet.dest();
+      Matcher words = STABLE_WORD.matcher(packet.body().toLowerCase(Locale.ROOT));
+      words.results().forEach(word -> messageWords.add(receiver + " " + word.group()));
     }
   }
 
@@ -72,10 +79,18 @@ final class Reaction implements Trace {
     logged(timeNanos, node, line);
   }
 
-  /** Records how the run has ended. */
-  void finish(Run run) {
+  /**
+   * Records how the run has ended.
+   *
+   * @throws EOFException if the program has exited with status 0 before any message or log line
+   */
+  void finish(Run run) throws EOFException {
     for (Anomaly anomaly : run.anomalies()) {
       if (anomaly.evidence() instanceof ProtocolViolation.Exited exit) {
+        boolean wasQuiet = messageWords.isEmpty() && exit.stderr().headline().isEmpty();
+        if (wasQuiet && exit.exitStatus() == 0) {
+          throw new EOFException(exit.summary());
+        }
         hasExited = true;
         // Timing decides which errors a run still reports before an exit ends it.
         errors.clear();
@@ -107,6 +122,15 @@ final class Reaction implements Trace {
 
   boolean saysNotSupported() {
     return replies.stream().anyMatch(NOT_SUPPORTED.asPredicate());
+  }
+
+  /**
+   * Returns the words of all messages except the replies to the request, each with its receiver.
+   * All peers count as one receiver, because a node may choose among them at random. A program that
+   * has exited has no such words, because its exit races with its timers.
+   */
+  Set<String> messageWords() {
+    return new HashSet<>(hasExited ? Set.of() : messageWords);
   }
 
   /**

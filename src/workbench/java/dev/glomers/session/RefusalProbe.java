@@ -7,6 +7,7 @@ import dev.glomers.simulation.network.Trace;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * <p>One run sends a request of the challenge. A second run sends a <em>control request</em>, which
  * has the same fields, but a type that no challenge has. The program refuses the challenge if it
- * reacts to both requests in the same way.
+ * reacts to both requests in the same way, which includes its messages to peers and stores.
  */
 final class RefusalProbe {
   private static final long SEED = 1;
@@ -78,12 +79,20 @@ final class RefusalProbe {
     Request control = request.toControl();
     Reaction refusal = send(control, SHORT_WAIT_SECONDS);
     Pattern types = Pattern.compile(request.type() + "|" + control.type());
+    Set<String> caused = reaction.messageWords();
+    caused.removeIf(types.asPredicate().or(refusal.messageWords()::contains));
+    if (!caused.isEmpty()) {
+      // Timers send messages too. The request has caused a message only if the message recurs,
+      // and if a longer run of the control request still lacks it.
+      caused.retainAll(send(request, SHORT_WAIT_SECONDS).messageWords());
+      caused.removeAll(send(control, FULL_WAIT_SECONDS).messageWords());
+    }
     if (!reaction.wordsWithout(types).equals(refusal.wordsWithout(types))) {
       // On a busy machine, the short wait may have ended in the middle of a stack trace.
       reaction = reaction.isComplete() ? reaction : send(request, FULL_WAIT_SECONDS);
       refusal = refusal.isComplete() ? refusal : send(control, FULL_WAIT_SECONDS);
     }
-    return reaction.wordsWithout(types).equals(refusal.wordsWithout(types));
+    return caused.isEmpty() && reaction.wordsWithout(types).equals(refusal.wordsWithout(types));
   }
 
   /** Starts new nodes, and sends the first node a single request. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,8 @@ class ProjectTest {
   }
 
   private Project open() throws IOException {
-    return new Project(root, "1", (program, open) -> Discovery.Probe.NOTHING, notice -> {});
+    return new Project(
+        root, "1", (program, open) -> Optional.of(Discovery.Probe.NOTHING), notice -> {});
   }
 
   private String describe(UserProgram program) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -21,8 +22,11 @@ import java.util.stream.Stream;
 public final class Discovery {
   /** Runs a program to see which challenges it answers. */
   public interface Prober {
-    /** Tries a program with the requests of some challenges, given by their numbers. */
-    Probe probe(UserProgram program, List<String> challenges) throws IOException;
+    /**
+     * Tries a program with the requests of some challenges, given by their numbers. Returns no
+     * probe for a <em>library</em>, which is a program that ends quietly before {@code init_ok}.
+     */
+    Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException;
   }
 
   /** The challenges that a program has answered, and the others that it attempts in vain. */
@@ -35,7 +39,7 @@ public final class Discovery {
   private final List<UserProgram> nodes;
   private final Prober prober;
   private final ProgramNames names;
-  private final Map<UserProgram, Probe> probes = new HashMap<>();
+  private final Map<UserProgram, Optional<Probe>> probes = new HashMap<>();
 
   Discovery(
       ProjectFile usersKeys, ProjectFile previousFile, List<UserProgram> nodes, Prober prober) {
@@ -60,7 +64,8 @@ public final class Discovery {
 
   /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
   void verify(UserProgram node, String challenge) throws IOException {
-    if (!probes.containsKey(node) && prober.probe(node, List.of(challenge)).equals(Probe.NOTHING)) {
+    if (!probes.containsKey(node)
+        && prober.probe(node, List.of(challenge)).equals(Optional.of(Probe.NOTHING))) {
       probe(node::equals);
     }
     if (answersOnlyOthers(node, challenge)) {
@@ -164,17 +169,20 @@ public final class Discovery {
   }
 
   private Probe probeOf(UserProgram node) {
-    return probes.getOrDefault(node, Probe.NOTHING);
+    return probes.getOrDefault(node, Optional.empty()).orElse(Probe.NOTHING);
   }
 
   private boolean answers(UserProgram node, String challenge) {
     return probeOf(node).answered().contains(challenge);
   }
 
-  /** A node keeps its previous challenge, unless it now attempts only other challenges. */
+  /**
+   * A node keeps its previous challenge, unless it now is a library or attempts only other
+   * challenges.
+   */
   private boolean answersOrKeeps(UserProgram node, String challenge) {
     return answers(node, challenge)
-        || (probes.containsKey(node)
+        || (probes.getOrDefault(node, Optional.empty()).isPresent()
             && hadChallenge(node, challenge)
             && (isBrokenFor(node, challenge) || probeOf(node).equals(Probe.NOTHING)));
   }

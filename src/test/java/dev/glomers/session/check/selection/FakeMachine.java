@@ -24,6 +24,7 @@ import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.Verdict;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -276,6 +277,9 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   public Reactions probe(NodesUnderTest built, List<Part> parts) throws IOException {
     tests.add("probe");
     String text = withFilesRead(((Nodes) built).text, new HashSet<>());
+    if (text.contains("LIBRARY")) {
+      throw new EOFException();
+    }
     return new Reactions(partsIn(text, "solves:", parts), partsIn(text, "dies:", parts));
   }
 

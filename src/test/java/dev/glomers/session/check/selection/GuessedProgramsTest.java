@@ -227,6 +227,25 @@ class GuessedProgramsTest {
   }
 
   @Test
+  void scriptThatBecomesALibraryKeepsNoPart() throws IOException {
+    machine.writeScript("node.py", "solves:1");
+    assertPasses("1");
+    machine.writeScript("node.py", "LIBRARY");
+    machine.writeScript("main.py", "solves:1");
+
+    assertPasses("1");
+  }
+
+  @Test
+  void onlyProgramIsTestedAlthoughItEndsLikeALibrary() throws IOException {
+    machine.writeGoNode("node", "LIBRARY");
+    assertThat(outputOf("1")).contains("1-echo FAILED:");
+
+    checkGoProgram("all", file.resolveSibling("node"));
+    assertThat(machine.tests).contains("2 simulated");
+  }
+
+  @Test
   void backupFileIsNoProgramEvenInAFreshClone() throws IOException {
     machine.writeScript("main.py", "dies:1");
     machine.writeScript("main.py.bak", "solves:1");

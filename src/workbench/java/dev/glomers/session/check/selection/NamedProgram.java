@@ -8,6 +8,7 @@ import dev.glomers.session.project.ProgramSearch;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,12 @@ final class NamedProgram {
     if (program == null || !request.coversCourse()) {
       return request.parts();
     }
-    Reactions reactions = pipeline.probe(program, request.parts());
+    Reactions reactions;
+    try {
+      reactions = pipeline.probe(program, request.parts());
+    } catch (EOFException endedBeforeInit) {
+      return request.parts(); // The tests report the exit.
+    }
     if (!request.namesParts() && !reactions.answered().isEmpty()) {
       recordIfOnlyProgram(program, directory, notices);
     }

@@ -17,6 +17,7 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.installation.CommandPath;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,18 +68,21 @@ final class ProjectAssignment implements Assignment {
     project.saveGuesses();
   }
 
-  private Probe probe(UserProgram program, List<String> challenges) throws IOException {
+  private Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException {
     List<Part> parts = new ArrayList<>(request.course());
     parts.removeIf(part -> !challenges.contains(Course.challengeOf(part)));
     probedNodes.add(program);
     try {
       Reactions reactions = pipeline.probe(program, parts);
-      return new Probe(challengesOf(reactions.answered()), challengesOf(reactions.broken()));
+      return Optional.of(
+          new Probe(challengesOf(reactions.answered()), challengesOf(reactions.broken())));
+    } catch (EOFException endedBeforeInit) {
+      return Optional.empty();
     } catch (UserError e) {
       // One broken program must not hide the others.
       notices.accept("cannot tell what %s answers: %s".formatted(program.name(), e.getMessage()));
       brokenNodes.add(program);
-      return Probe.NOTHING;
+      return Optional.of(Probe.NOTHING);
     }
   }
 
