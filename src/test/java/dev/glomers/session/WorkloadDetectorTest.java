@@ -8,6 +8,7 @@ import dev.glomers.Tool;
 import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.CounterBug;
 import dev.glomers.explanation.corpus.TransactionBug;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -131,6 +132,17 @@ class WorkloadDetectorTest {
 
     assertThat(new RefusalProbe(unused -> silentNodes, counter, Trace.NONE).isRefused())
         .isEqualTo(isRefused);
+  }
+
+  @Test
+  void broadcastIsDetectedWithoutAValueThatCouldStartAStorm() throws Exception {
+    Part part = Parts.find().get("3b");
+    Transcript transcript = new Transcript();
+    TestRunner nodes =
+        (test, seed, trace) -> Simulation.of(part, test).run(seed, Trace.all(trace, transcript));
+
+    assertThat(WorkloadDetector.partsAnsweredBy(nodes, List.of(part))).containsExactly(part);
+    assertThat(transcript.messages()).noneMatch(message -> message.type().equals("broadcast"));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.glomers.session;
 
 import static java.util.Map.entry;
-import static java.util.concurrent.CompletableFuture.delayedExecutor;
 
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
@@ -20,11 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -86,12 +81,6 @@ public final class WorkloadDetector {
     T run(OfficialTest test, Trace listener) throws IOException;
   }
 
-  /**
-   * For each workload whose probe has begun, whether the program has answered it within a second.
-   * The other workloads then get a {@link RefusalProbe}, which overlaps the rest of their probe.
-   */
-  private final Map<String, Future<Boolean>> earlyAnswers = new ConcurrentHashMap<>();
-
   private WorkloadDetector() {}
 
   private static List<Pattern> patterns(String... regexes) {
@@ -107,29 +96,25 @@ public final class WorkloadDetector {
   public static Reactions reactionsOf(TestRunner.Factory program, List<Part> parts)
       throws IOException {
     try (TestPool pool = new TestPool()) {
-      WorkloadDetector detector = new WorkloadDetector();
       Map<Part, Future<Probe>> probes =
-          detector.submitProbes(pool, program.runner(UnaryOperator.identity()), parts);
-      Task<Boolean> isBroken =
-          (test, listener) ->
-              !Tasks.await(detector.earlyAnswers.get(test.workload()))
-                  && !new RefusalProbe(program, test, listener).isRefused();
-      // The pool starts these tasks only after all probes have begun.
-      Map<Part, Future<Boolean>> attempts = submit(pool, parts, isBroken);
+          submitProbes(pool, program.runner(UnaryOperator.identity()), parts);
       if (!awaitStart(probes)) {
         return new Reactions(List.of(), parts);
       }
       List<Part> answered = awaitParts(probes, Probe::implemented);
-      List<Part> broken = awaitParts(attempts, Boolean::booleanValue);
-      broken.removeAll(answered);
-      return new Reactions(answered, broken);
+      Map<Part, Future<Boolean>> refusals =
+          submit(
+              pool,
+              parts.stream().filter(part -> !answered.contains(part)).toList(),
+              (test, listener) -> new RefusalProbe(program, test, listener).isRefused());
+      return new Reactions(answered, awaitParts(refusals, refuses -> !refuses));
     }
   }
 
   /** Returns the parts whose requests a program answers with replies of the right shape. */
   static List<Part> partsAnsweredBy(TestRunner program, List<Part> parts) throws IOException {
     try (TestPool pool = new TestPool()) {
-      Map<Part, Future<Probe>> probes = new WorkloadDetector().submitProbes(pool, program, parts);
+      Map<Part, Future<Probe>> probes = submitProbes(pool, program, parts);
       return awaitStart(probes) ? awaitParts(probes, Probe::implemented) : List.of();
     }
   }
@@ -156,7 +141,7 @@ public final class WorkloadDetector {
     return implemented;
   }
 
-  private Map<Part, Future<Probe>> submitProbes(
+  private static Map<Part, Future<Probe>> submitProbes(
       TestPool pool, TestRunner program, List<Part> parts) {
     return submit(pool, parts, (test, listener) -> probe(program, test, listener));
   }
@@ -199,24 +184,19 @@ public final class WorkloadDetector {
     boolean needsConsensus = CONSENSUS_WORKLOADS.contains(test.workload());
     return test.but()
         .timeLimit(needsConsensus ? CONSENSUS_PROBE_SECONDS : PROBE_SECONDS)
-        .rate(PROBE_RATE)
+        // The reply to the topology identifies a broadcast node, and a value could start a storm.
+        .rate(test.workload().equals("broadcast") ? 0 : PROBE_RATE)
         .nemesis(List.of())
         .with(TestOption.HEAL, "none")
         .build();
   }
 
-  private Probe probe(TestRunner program, OfficialTest test, Trace listener) throws IOException {
+  private static Probe probe(TestRunner program, OfficialTest test, Trace listener)
+      throws IOException {
     List<Pattern> unmatched =
-        new CopyOnWriteArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
-    CompletableFuture<Boolean> earlyAnswer = new CompletableFuture<>();
-    earlyAnswers.put(test.workload(), earlyAnswer);
+        new ArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
     Trace replyMatcher =
         new Trace() {
-          @Override
-          public void phase(long timeNanos, String name) {
-            earlyAnswer.completeAsync(unmatched::isEmpty, delayedExecutor(1, TimeUnit.SECONDS));
-          }
-
           @Override
           public void sent(long timeNanos, Packet packet) {
             if (Packet.isClient(packet.dest())) {
@@ -226,7 +206,6 @@ public final class WorkloadDetector {
           }
         };
     Run run = program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
-    earlyAnswer.complete(unmatched.isEmpty());
     boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
     return new Probe(unmatched.isEmpty(), nodesStarted);
   }
