@@ -2,6 +2,7 @@ package dev.glomers.session.check.ladder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
@@ -11,13 +12,18 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PipeDelaysTest {
   record Echo(Json echo) {}
@@ -30,13 +36,7 @@ class PipeDelaysTest {
     public void start(Cluster cluster, Handlers on) {
       on.request(
           Echo.class,
-          request -> {
-            CompletionStage<?> calls = NonBlockingFuture.done();
-            for (int i = 0; i < 7000; i++) {
-              calls = calls.thenCompose(unused -> store.write("key", 1));
-            }
-            return calls.thenApply(unused -> new EchoOk(request.echo()));
-          });
+          request -> write(store, 7000).thenApply(unused -> new EchoOk(request.echo())));
     }
   }
 
@@ -44,17 +44,19 @@ class PipeDelaysTest {
   private static final class DeadlockingEcho implements Challenge {
     private final KvClient store;
     private final Scheduler scheduler;
+    private final int flushMillis;
     private boolean isFlushing;
     private boolean isDeadlocked;
 
-    DeadlockingEcho(KvClient store, Scheduler scheduler) {
+    DeadlockingEcho(KvClient store, Scheduler scheduler, int flushMillis) {
+      this.flushMillis = flushMillis;
       this.store = store;
       this.scheduler = scheduler;
     }
 
     @Override
     public void start(Cluster cluster, Handlers on) {
-      scheduler.every(Duration.ofMillis(11), this::flush);
+      scheduler.every(Duration.ofMillis(flushMillis), this::flush);
       on.request(Echo.class, this::echo);
     }
 
@@ -71,19 +73,106 @@ class PipeDelaysTest {
     }
   }
 
-  @Test
-  void deadlockThatOnlyTheDelaysRevealCounts() throws IOException {
-    Part part =
-        Parts.find()
-            .get("1")
-            .with(Map.of("glomers.part.time-limit", "1", "glomers.part.rate", "100"));
-    FactoryNodes nodes =
-        new FactoryNodes(node -> new DeadlockingEcho(node.store("lin-kv"), node.scheduler()));
+  /** A correct node at which each request waits until the previous request has made its calls. */
+  private static Challenge queueingEcho(KvClient store) {
+    AtomicReference<CompletionStage<?>> last = new AtomicReference<>(NonBlockingFuture.done());
+    return (cluster, on) ->
+        on.request(
+            Echo.class,
+            request ->
+                last.updateAndGet(previous -> previous.thenCompose(unused -> write(store, 7000)))
+                    .thenApply(unused -> new EchoOk(request.echo())));
+  }
 
-    try (TrialRunner runner = new TrialRunner(TestSpec.of("1").build(), part, nodes)) {
+  private static CompletionStage<?> write(KvClient store, int times) {
+    CompletionStage<?> calls = NonBlockingFuture.done();
+    for (int i = 0; i < times; i++) {
+      calls = calls.thenCompose(unused -> store.write("key", 1));
+    }
+    return calls;
+  }
+
+  /** A node that forgets the first request whose calls take any time, and serves all others. */
+  private static Challenge forgetfulEcho(KvClient store, Scheduler scheduler) {
+    AtomicBoolean hasForgotten = new AtomicBoolean();
+    return (cluster, on) ->
+        on.request(
+            Echo.class,
+            request -> {
+              AtomicBoolean isLate = new AtomicBoolean();
+              scheduler.after(Duration.ofMillis(1), () -> isLate.set(true));
+              return write(store, 10)
+                  .thenCompose(
+                      unused ->
+                          isLate.get() && !hasForgotten.getAndSet(true)
+                              ? new NonBlockingFuture<>()
+                              : NonBlockingFuture.done())
+                  .thenApply(unused -> new EchoOk(request.echo()));
+            });
+  }
+
+  private static TrialRunner runnerOf(NodeFactory nodes, int seconds, int rate) {
+    Map<String, String> test =
+        Map.of(
+            "glomers.part.time-limit",
+            String.valueOf(seconds),
+            "glomers.part.rate",
+            String.valueOf(rate),
+            "glomers.part.concurrency",
+            "2",
+            "glomers.part.availability",
+            "total");
+    Part part = Parts.find().get("1").with(test);
+    return new TrialRunner(TestSpec.of("1").build(), part, new FactoryNodes(nodes));
+  }
+
+  private static void assertFailsOnlyWithDelays(TrialRunner runner) throws IOException {
+    Ladder ladder = runner.ladder();
+    assertThat(runner.run(ladder.official().get(0), Trace.NONE).isIncorrect()).isFalse();
+    assertThat(runner.run(ladder.furtherOfficial().get(0), Trace.NONE).isIncorrect()).isTrue();
+  }
+
+  @ParameterizedTest(name = "with a flush every {0} ms")
+  @ValueSource(ints = {11, 3})
+  void deadlockThatOnlyTheDelaysRevealCounts(int flushMillis) throws IOException {
+    NodeFactory nodes =
+        node -> new DeadlockingEcho(node.store("lin-kv"), node.scheduler(), flushMillis);
+
+    try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 1, /* rate= */ 100)) {
+      assertFailsOnlyWithDelays(runner);
+    }
+  }
+
+  @Test
+  void workOfOtherClientsExcusesNoRequestThatIsNeverAnswered() throws IOException {
+    NodeFactory nodes = node -> forgetfulEcho(node.store("lin-kv"), node.scheduler());
+
+    try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 6, /* rate= */ 100)) {
+      assertFailsOnlyWithDelays(runner);
+    }
+  }
+
+  @Test
+  void deadlockCountsInTheTestWithMoreClients() throws IOException {
+    NodeFactory nodes = node -> new DeadlockingEcho(node.store("lin-kv"), node.scheduler(), 11);
+
+    try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 1, /* rate= */ 100)) {
+      Trial crowded = new HarderTests(runner.ladder()).trials(new Transcript()).get(0);
+
+      assertThat(crowded.kind()).isEqualTo(TrialKind.MORE_CLIENTS);
+      assertThat(runner.run(crowded, Trace.NONE).isIncorrect()).isTrue();
+    }
+  }
+
+  @Test
+  void waitingForALongRequestDoesNotCount() throws IOException {
+    NodeFactory nodes = node -> queueingEcho(node.store("lin-kv"));
+
+    try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 1, /* rate= */ 1)) {
       Trial delayed = runner.ladder().furtherOfficial().get(0);
 
-      assertThat(runner.run(delayed, Trace.NONE).isIncorrect()).isTrue();
+      assertThat(runner.simulationOf(delayed.test()).run(delayed.seed()).valid()).isFalse();
+      assertThat(runner.run(delayed, Trace.NONE).run().anomalies()).isEmpty();
     }
   }
 

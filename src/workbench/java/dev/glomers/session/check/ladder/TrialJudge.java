@@ -1,6 +1,5 @@
 package dev.glomers.session.check.ladder;
 
-import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -16,7 +15,6 @@ import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Decides which anomalies of a trial count, and whether the nodes deserve more time to recover. */
 final class TrialJudge {
@@ -85,7 +83,7 @@ final class TrialJudge {
    * They add up in a request that makes thousands of calls in a row, which faster pipes would let a
    * correct node answer in time.
    */
-  Optional<Trial> withoutPipeDelays(Trial trial, Run run, Transcript transcript) {
+  Optional<Trial> withoutPipeDelays(Trial trial, Run run, RequestWork work) {
     int ownJitter = ladder.lastOfficialTest().find(TestOption.JITTER).orElse(0);
     boolean hasPipeDelays =
         (ladder.isOfficial(trial) || trial.kind() == TrialKind.MORE_CLIENTS)
@@ -93,31 +91,25 @@ final class TrialJudge {
     if (!hasPipeDelays || !BusyMachine.couldCause(run)) {
       return Optional.empty();
     }
-    // With more clients, a request can also time out in the backoff that follows its conflicts.
-    return trial.kind() == TrialKind.MORE_CLIENTS || hasTimeoutInHeavyTraffic(run, transcript)
+    // With more clients, a reply can also be late because of the backoff that follows conflicts.
+    boolean mayBeBackoff = trial.kind() == TrialKind.MORE_CLIENTS && work.hasAnsweredAll();
+    return mayBeBackoff || timedOutAtWork(run, work)
         ? Optional.of(trial.withTest(trial.test().but().with(TestOption.JITTER, ownJitter).build()))
         : Optional.empty();
   }
 
-  /** Distinguishes slow nodes from nodes with a deadlock, which the delays have only revealed. */
-  private static boolean hasTimeoutInHeavyTraffic(Run run, Transcript transcript) {
-    return !transcript.isComplete()
-        || run.history().orElseThrow().operations().stream()
+  /**
+   * Distinguishes slow nodes from nodes with a deadlock, which the delays have only revealed. A
+   * deadlock lasts until the final operations, when the load of the other clients has ended.
+   */
+  private static boolean timedOutAtWork(Run run, RequestWork work) {
+    List<Operation> timeouts =
+        run.history().orElseThrow().operations().stream()
             .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
-            .anyMatch(operation -> couldDelaysFill(operation, transcript));
-  }
-
-  /** Returns whether the longest delays of the servers' messages add up to an operation's time. */
-  private static boolean couldDelaysFill(Operation operation, Transcript transcript) {
-    long startNanos = operation.invokedAtNanos();
-    long endNanos = operation.completedAtNanos();
-    long messageCount =
-        transcript.messages().stream()
-            .filter(message -> message.sentNanos() >= startNanos && message.sentNanos() <= endNanos)
-            .filter(RecordedMessage::isBetweenServers)
-            .count();
-    return TimeUnit.MILLISECONDS.toNanos(messageCount * OfficialRun.PIPE_JITTER_MILLIS)
-        >= endNanos - startNanos;
+            .filter(operation -> !operation.isCrash() && !operation.wasRetried())
+            .toList();
+    return timeouts.stream().anyMatch(work::couldDelaysFill)
+        && timeouts.stream().filter(Operation::isFinal).allMatch(work::couldDelaysFill);
   }
 
   /** Only final operations set a deadline. A workload without any has just our own probes. */

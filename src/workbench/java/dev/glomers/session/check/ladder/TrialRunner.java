@@ -208,13 +208,19 @@ final class TrialRunner implements AutoCloseable {
   private Outcome runSimulated(Trial trial, Trace listener, boolean mayEndEarly)
       throws IOException {
     Transcript transcript = new Transcript();
-    Run run = simulate(trial, Trace.all(transcript, listener), mayEndEarly);
+    RequestWork work = new RequestWork();
+    Run run = simulate(trial, Trace.all(transcript, work, listener), mayEndEarly);
     if (StormProbe.endedInStorm(run)) {
       return judgeStorm(trial, listener);
     }
-    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, transcript);
+    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, work);
     if (undelayed.isPresent()) {
-      return runSimulated(undelayed.get(), listener, mayEndEarly);
+      RequestWork ownWork = new RequestWork();
+      Outcome outcome = runSimulated(undelayed.get(), Trace.all(listener, ownWork), mayEndEarly);
+      // If no request has much to do, a request that never got its reply was stuck, and not slow.
+      if (work.hasAnsweredAll() || ownWork.hasLongRequest()) {
+        return outcome;
+      }
     }
     if (run.endedEarlyAt().isPresent()) {
       // No command repeats an early end, but a lower time limit gives the same beginning.
