@@ -92,3 +92,21 @@ func storm(n *Node) {
 		return Body{}
 	}
 }
+
+// queuedStorm is a storm whose pings have no known cause, because a worker sends them from a queue.
+func queuedStorm(n *Node) {
+	queue := make(chan struct{}, 1_000_000)
+	go func() {
+		for range queue {
+			for _, peer := range n.Peers {
+				n.Send(peer, Body{"type": "ping"})
+				n.Send(peer, Body{"type": "ping"})
+			}
+		}
+	}()
+	beforeEcho(func() { queue <- struct{}{} })(n)
+	n.Handlers["ping"] = func(Body) Body {
+		queue <- struct{}{}
+		return Body{}
+	}
+}

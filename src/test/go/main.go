@@ -60,6 +60,7 @@ var behaviors = map[string]func(*Node){
 	"huge-file":      beforeEcho(growFile),
 	"blocking-stdin": blockOnStdin,
 	"storm":          storm,
+	"queued-storm":   queuedStorm,
 
 	// No node, but a program for tests of the engine
 	"action": performAction,

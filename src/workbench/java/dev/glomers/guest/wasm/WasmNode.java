@@ -114,6 +114,7 @@ final class WasmNode extends ProgramNode {
     if (request.stdin().length == 0 && result.stdout().length == 0) {
       world.trace().wokeIdle(nowNanos(), id());
     }
+    announceOutput(result.stdout());
     scheduler.scheduleEndOfStep(result, () -> endStep(request, result));
   }
 

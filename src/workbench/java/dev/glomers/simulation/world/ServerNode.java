@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,6 +289,16 @@ public abstract class ServerNode {
       return new ProtocolViolation.UnknownSource(id, src);
     }
     return destKnown ? null : new ProtocolViolation.UnknownDestination(id, dest, world.nodeIds());
+  }
+
+  /**
+   * Tells the {@link StormGuard} of lines that the node has written, but will send only later. The
+   * guard can then end the run before all other nodes have computed their share of a huge wave.
+   */
+  protected final void announceOutput(byte[] lines) {
+    world
+        .stormGuard()
+        .countEvents(IntStream.range(0, lines.length).filter(i -> lines[i] == '\n').count());
   }
 
   /**

@@ -49,7 +49,7 @@ public final class StormGuard {
     this.nodeCount = nodeCount;
   }
 
-  /** Limits both the messages between servers and the events in Java nodes, in each second. */
+  /** Limits both the messages between servers and the events in the nodes, in each second. */
   public void limitEventsPerSecond(long limit) {
     maxPerSecond = limit;
   }
@@ -62,10 +62,15 @@ public final class StormGuard {
     checkRate();
   }
 
+  /** Counts events in the nodes, and may throw a {@link Violation}. */
+  void countEvents(long count) {
+    eventsInSecond += count;
+    checkRate();
+  }
+
   /** Counts a message or timer that a Java node has handled, and may throw a {@link Violation}. */
   void afterEvent(String node, NodeEvent event) {
-    eventsInSecond++;
-    checkRate();
+    countEvents(1);
     long progress = progress();
     eventsWithoutProgress = progress == lastProgress ? eventsWithoutProgress + 1 : 0;
     lastProgress = progress;

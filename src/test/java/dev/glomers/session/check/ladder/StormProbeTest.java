@@ -2,6 +2,12 @@ package dev.glomers.session.check.ladder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Requires;
+import dev.glomers.Tool;
+import dev.glomers.guest.GoNodes;
+import dev.glomers.guest.wasm.EnginePool;
+import dev.glomers.guest.wasm.WasmPlatform;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
@@ -10,12 +16,21 @@ import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the probe tells traffic that grows without bound from traffic that is only heavy. */
 class StormProbeTest {
@@ -77,5 +92,86 @@ class StormProbeTest {
   @Tag("long")
   void heavyTrafficOfTimersIsNoStormAlthoughOtherMessagesAreForwarded() {
     assertThat(probe(/* hops= */ 3, /* messagesPerTick= */ 10)).isEmpty();
+  }
+
+  /** Passes each broadcast on to the next few nodes of a ring, without end. */
+  private record Flooder(MessageBus bus, int fanOut, Runnable onSend) implements Challenge {
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      on.request(Topology.class, request -> new TopologyOk());
+      on.request(Read.class, request -> new ReadOk(List.of()));
+      on.request(
+          Broadcast.class,
+          request -> {
+            relay(cluster);
+            return new BroadcastOk();
+          });
+      on.message(Relay.class, (sender, message) -> relay(cluster));
+    }
+
+    private void relay(Cluster cluster) {
+      List<String> ring = cluster.nodes();
+      for (int step = 1; step <= fanOut; step++) {
+        onSend.run();
+        bus.send(ring.get((ring.indexOf(cluster.self()) + step) % ring.size()), new Relay(1));
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "part {0}, fan-out {1}")
+  @CsvSource({"3b, 4", "3d, 1"})
+  void checkFindsEndlessForwardingWithFewMessages(String part, int fanOut, @TempDir Path directory)
+      throws IOException {
+    AtomicInteger sent = new AtomicInteger();
+    FactoryNodes nodes =
+        new FactoryNodes(node -> new Flooder(node.bus(), fanOut, sent::incrementAndGet));
+
+    assertThat(nodes.explainedAnomaly(part, directory).kind()).isEqualTo("storm");
+    assertThat(sent).hasValueLessThan(50_000);
+  }
+
+  @Test
+  void stormOfRustNeedsNoNativeRun() {
+    UserProgram program = new UserProgram(Path.of("node"), UserProgram.Kind.CARGO, null, List.of());
+    TestSpec spec = TestSpec.of("3b").program(program).build();
+    FactoryNodes nodes = new FactoryNodes(node -> new Flooder(node.bus(), 1, () -> {}));
+
+    try (TrialRunner runner = new TrialRunner(spec, Parts.find().get("3b"), nodes)) {
+      Trial.Outcome storm = runner.findEarlyStorm().orElseThrow();
+
+      assertThat(PlatformDoubt.about(storm, runner)).isEqualTo(PlatformDoubt.NONE);
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest(name = "{0} with {1} nodes")
+  @CsvSource({"storm, 5", "storm, 25", "queued-storm, 5", "queued-storm, 25"})
+  @Requires({Tool.GO, Tool.NODE})
+  void stormOfAModuleHasItsSendingLine(String behavior, int nodeCount) throws IOException {
+    try (EnginePool engines = GoNodes.engines(behavior)) {
+      OfficialTest test = OfficialTest.of("echo").nodeCount(nodeCount).build();
+      Simulation simulation = Simulation.of(test, new WasmPlatform(engines));
+      StormProbe probe = StormProbe.run(simulation, 1);
+
+      Evidence loop =
+          probe.findUnboundedGrowth(simulation).orElseThrow().gravestAnomaly().evidence();
+
+      assertThat(loop.messageIds())
+          .flatMap(id -> probe.transcript.messages().get(id.intValue()).origin().stack())
+          .anyMatch(line -> line.path().endsWith("limits.go"));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
+  void hugeWaveOfAModuleEndsTheRunBeforeTheModulesOwnLimit() throws IOException {
+    try (EnginePool engines = GoNodes.engines("storm")) {
+      OfficialTest test = OfficialTest.of("echo").nodeCount(25).latency(100).rate(1).build();
+      Simulation simulation = Simulation.of(test, new WasmPlatform(engines));
+
+      assertThat(simulation.limitingEventsPerSecond(30_000).run(1))
+          .matches(StormProbe::endedInStorm);
+    }
   }
 }

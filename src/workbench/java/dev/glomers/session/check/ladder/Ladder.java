@@ -129,11 +129,11 @@ public final class Ladder {
   /** Returns the tests that come before the official tests. The first has at most two nodes. */
   List<Trial> small() {
     OfficialTest last = lastOfficialTest();
-    OfficialTest tiny = brief.but().rate(Math.min(brief.rate(), TINY_RATE)).build();
+    OfficialTest tiny = tiny().test();
     int tinyNodeCount = Math.min(tiny.nodeCount(), TINY_NODE_COUNT);
     Set<Trial> trials = new LinkedHashSet<>();
     trials.add(Trial.small(tiny.but().nodeCount(tinyNodeCount).build(), 1));
-    trials.add(Trial.small(tiny, 1));
+    trials.add(tiny());
     trials.add(brief());
     if (!last.nemesis().isEmpty()) {
       // The first fault starts at once, and ends at the time limit.
@@ -174,6 +174,11 @@ public final class Ladder {
   /** Returns whether a trial lasts so long that repeating it would make the user wait. */
   boolean isLong(Trial trial) {
     return official.contains(trial) || trial.test().timeLimit() > SHORT_TRIAL_SECONDS;
+  }
+
+  /** Returns the smallest test that has the official number of nodes. */
+  Trial tiny() {
+    return Trial.small(brief.but().rate(Math.min(brief.rate(), TINY_RATE)).build(), 1);
   }
 
   /** Returns the small test whose figures predict those of the official test. */

@@ -99,7 +99,10 @@ public final class LadderClimb {
   }
 
   private Optional<Outcome> findFailure() throws IOException {
-    Optional<Outcome> failure = runSmallTests();
+    Optional<Outcome> failure = runner.isSimulated() ? runner.findEarlyStorm() : Optional.empty();
+    if (failure.isEmpty()) {
+      failure = runSmallTests();
+    }
     if (failure.isEmpty()) {
       failure = runOfficialTests();
     }

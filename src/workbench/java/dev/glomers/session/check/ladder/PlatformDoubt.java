@@ -9,9 +9,9 @@ import dev.glomers.simulation.world.CannotSimulateException;
  * Says whether WebAssembly may have caused a failure, and how much a pass of the native build would
  * then prove. A failure in doubt blocks its part only if the native build fails too.
  *
- * <p>Every simulated anomaly of Rust is in doubt, because its {@code usize} has only 32 bits in
- * WebAssembly. No symptom rules that cause out: random values collide in rare seeds, and a backoff
- * overflows only in a long partition. Go's integers have 64 bits in WebAssembly too.
+ * <p>Nearly every simulated anomaly of Rust is in doubt, because its {@code usize} has only 32 bits
+ * in WebAssembly. No symptom rules that cause out: random values collide in rare seeds, and a
+ * backoff overflows only in a long partition. Go's integers have 64 bits in WebAssembly too.
  */
 public enum PlatformDoubt {
   /** The failure counts as it is. */
@@ -28,7 +28,10 @@ public enum PlatformDoubt {
 
   static PlatformDoubt about(Outcome failure, TrialRunner runner) {
     // A native run would measure the machine as much as the node, so it cannot refute a figure.
-    if (!runner.simulatesRust() || failure.isOnlyOverLimit()) {
+    // The native run of a storm would flood the machine.
+    if (!runner.simulatesRust()
+        || failure.isOnlyOverLimit()
+        || StormProbe.endedInStorm(failure.run())) {
       return NONE;
     }
     return recursInCalmRuns(failure, runner) ? REFUTABLE : LASTING;

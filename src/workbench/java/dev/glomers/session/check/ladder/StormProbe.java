@@ -4,17 +4,25 @@ import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A small, slow run of nodes that have flooded each other, which shows whether their traffic is
@@ -25,6 +33,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class StormProbe {
   private static final int LATENCY_MILLIS = 50;
+
+  /** Without jitter, a huge wave could end the run before any of its messages is recorded. */
+  private static final int JITTER_MILLIS = 10;
+
   private static final double RATE = 10;
   private static final int SHORT_SECONDS = 2;
   private static final int LONG_SECONDS = 8;
@@ -38,11 +50,19 @@ final class StormProbe {
   /** A message of this depth comes neither from a timer, nor is it the reply to such a message. */
   private static final int FORWARDED_DEPTH = 3;
 
+  /** A node reacts to a message within this time, even after a stall. */
+  private static final long REACTION_NANOS = TimeUnit.MILLISECONDS.toNanos(LATENCY_MILLIS / 2);
+
+  /** Stack traces are slow, and the shown messages come early. Later ones of a bean get none. */
+  private static final int DETAILED_MESSAGES = 5000;
+
   private static final int SHOWN_MESSAGES = 8;
 
   final OfficialTest test;
   final Transcript transcript = new Transcript();
   private final RecordedRun recorded;
+
+  private final Map<RecordedMessage, RecordedMessage> causes;
 
   /** The depth of each message, by its ID. */
   private final int[] depths;
@@ -61,17 +81,54 @@ final class StormProbe {
         original
             .but()
             .latency(LATENCY_MILLIS)
+            .with(TestOption.JITTER, JITTER_MILLIS)
             .rate(Math.min(RATE, original.rate()))
             .timeLimit(seconds)
             .build();
     Simulation simulation =
-        stormy.testing(test).withOrigins().limitingEventsPerSecond(MAX_MESSAGES_PER_SECOND);
+        stormy
+            .testing(test)
+            .withDetailsOnlyAt(time -> transcript.messages().size() < DETAILED_MESSAGES)
+            .limitingEventsPerSecond(MAX_MESSAGES_PER_SECOND);
     recorded = new RecordedRun(simulation.run(seed, transcript), transcript);
+    causes = guessCauses(recorded.messages());
     depths = new int[recorded.messages().size()];
     for (RecordedMessage message : recorded.messages()) {
-      int depthOfCause = recorded.causeOf(message).map(this::depthOf).orElse(0);
+      recorded.causeOf(message).ifPresent(known -> causes.put(message, known));
+      int depthOfCause = causes.containsKey(message) ? depthOf(causes.get(message)) : 0;
       depths[(int) message.id()] = message.isBetweenServers() ? depthOfCause + 1 : 0;
     }
+  }
+
+  /**
+   * Ties each message to the request that had just reached its sender, because neither Rust nor a
+   * goroutine that works off a queue reports causes. Code that has ever sent a message without such
+   * a request runs on a timer, so none of its messages gets a cause.
+   */
+  private static Map<RecordedMessage, RecordedMessage> guessCauses(List<RecordedMessage> messages) {
+    Queue<RecordedMessage> arrivals = new PriorityQueue<>(RecordedMessage.BY_ARRIVAL);
+    messages.stream().filter(message -> message.inReplyTo() == null).forEach(arrivals::add);
+    Map<String, RecordedMessage> latestByReceiver = new HashMap<>();
+    Map<RecordedMessage, RecordedMessage> guesses = new HashMap<>();
+    Set<String> timerCode = new HashSet<>();
+    for (RecordedMessage message : messages) {
+      while (!arrivals.isEmpty() && arrivals.element().arrivedBefore(message)) {
+        latestByReceiver.put(arrivals.element().dest(), arrivals.remove());
+      }
+      RecordedMessage latest = latestByReceiver.get(message.src());
+      if (latest != null && message.sentNanos() - latest.arrivedNanos() < REACTION_NANOS) {
+        guesses.put(message, latest);
+      } else if (message.isBetweenServers()) {
+        Collections.addAll(timerCode, sendingCodeOf(message), message.type());
+      }
+    }
+    guesses.keySet().removeIf(message -> timerCode.contains(sendingCodeOf(message)));
+    return guesses;
+  }
+
+  /** The type alone stands for the code of a message without source lines. */
+  private static String sendingCodeOf(RecordedMessage message) {
+    return message.type() + (message.origin().stack().isEmpty() ? "" : message.origin().stack());
   }
 
   static boolean endedInStorm(Run run) {
@@ -124,20 +181,25 @@ final class StormProbe {
         recorded.run().without(anomaly -> true).with(CommonAnomalies.BUSY_LOOP.toAnomaly(loop)));
   }
 
-  /** Returns the number of messages of at least some depth in the last second of the run. */
+  /**
+   * Returns the number of messages of at least some depth in one second near the end of the run.
+   * That second precedes the final operations, which would start further loops.
+   */
   private long countMessagesAtEnd(int minDepth) {
     List<RecordedMessage> messages = recorded.messages();
-    long fromNanos = messages.get(messages.size() - 1).sentNanos() - TimeUnit.SECONDS.toNanos(1);
+    long recoveredNanos = (long) ((test.timeLimit() + test.get(TestOption.RECOVERY)) * 1e9);
+    long endNanos = Math.min(recoveredNanos, messages.get(messages.size() - 1).sentNanos());
+    long fromNanos = endNanos - TimeUnit.SECONDS.toNanos(1);
     return messages.stream()
-        .filter(message -> message.sentNanos() > fromNanos && depthOf(message) >= minDepth)
+        .filter(message -> message.sentNanos() > fromNanos && message.sentNanos() <= endNanos)
+        .filter(message -> depthOf(message) >= minDepth)
         .count();
   }
 
   private Evidence describeDeepestChain(String summary) {
-    List<RecordedMessage> chain = new ArrayList<>(List.of(deepestMessage()));
-    chain.addAll(recorded.causesOf(deepestMessage()));
+    Stream<RecordedMessage> chain = Stream.iterate(deepestMessage(), Objects::nonNull, causes::get);
     return new Loop(
-        summary, chain.stream().map(RecordedMessage::id).sorted().limit(SHOWN_MESSAGES).toList());
+        summary, chain.map(RecordedMessage::id).sorted().limit(SHOWN_MESSAGES).toList());
   }
 
   private RecordedMessage deepestMessage() {

@@ -35,7 +35,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -48,6 +47,9 @@ final class TrialRunner implements AutoCloseable {
 
   /** Gives the messages of a bounded loop enough time that the virtual clock gets on. */
   private static final int JITTER_OF_LOOPS_MILLIS = 40;
+
+  /** A single message that circulates without latency exceeds this. */
+  private static final int STORM_LIMIT_FOR_FIRST_SECOND = 4500;
 
   /** Flooding 25 nodes in part 3d needs a third of this. Real processes can take over. */
   private static final int STORM_LIMIT_FOR_SMALL_TESTS = 15_000;
@@ -241,6 +243,29 @@ final class TrialRunner implements AutoCloseable {
         Optional.empty());
   }
 
+  /**
+   * Looks for endless forwarding before a trial pays for it. Without latency, such forwarding shows
+   * within the first few requests, whatever its fan-out.
+   */
+  Optional<Outcome> findEarlyStorm() {
+    Trial trial = ladder.tiny();
+    Run firstSecond =
+        simulationOf(trial.test().but().latency(0).with(TestOption.HEAL, "none").build())
+            .limitingEventsPerSecond(STORM_LIMIT_FOR_FIRST_SECOND)
+            .run(trial.seed(), newPollingGuard());
+    if (!StormProbe.endedInStorm(firstSecond)) {
+      return Optional.empty();
+    }
+    Simulation stormy = simulationOf(trial.test());
+    StormProbe probe = StormProbe.run(stormy, trial.seed());
+    return probe.findUnboundedGrowth(stormy).map(run -> toOutcome(trial, probe, run));
+  }
+
+  private Outcome toOutcome(Trial trial, StormProbe probe, Run run) {
+    Trial probed = trial.withTest(probe.test);
+    return Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
+  }
+
   /** Returns the weakness that a trial has found if the nodes exchange messages without a pause. */
   Optional<Outcome> busyLoop() {
     return busyLoop;
@@ -253,17 +278,15 @@ final class TrialRunner implements AutoCloseable {
    * @throws CannotSimulateException if the traffic is only too heavy for the simulator
    */
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
+    progress.discardPresentRun();
     if (busyLoop.isEmpty()) {
       Simulation stormy = simulationOf(trial.test());
       StormProbe probe = StormProbe.run(stormy, trial.seed());
-      Trial probed = trial.withTest(probe.test);
-      Function<Run, Outcome> toOutcome =
-          run -> Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
       Optional<Run> growth = probe.findUnboundedGrowth(stormy);
       if (growth.isPresent()) {
-        return toOutcome.apply(growth.get());
+        return toOutcome(trial, probe, growth.get());
       }
-      busyLoop = probe.findBusyLoop().map(toOutcome);
+      busyLoop = probe.findBusyLoop().map(run -> toOutcome(trial, probe, run));
       if (busyLoop.isPresent()) {
         return run(trial, listener);
       }
@@ -282,11 +305,7 @@ final class TrialRunner implements AutoCloseable {
     if (mayEndEarly) {
       simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
     }
-    // Real processes can take over only if there is source code to build them from.
-    UserProgram program = spec.program();
-    Trace pollingGuard = program != null && program.isSource() ? new PollingGuard() : Trace.NONE;
-    Trace guarded = Trace.all(trace, pollingGuard);
-    Run run = simulation.run(trial.seed(), guarded);
+    Run run = simulation.run(trial.seed(), Trace.all(trace, newPollingGuard()));
     if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
       return run;
     }
@@ -298,6 +317,12 @@ final class TrialRunner implements AutoCloseable {
         .map(CommonAnomalies.UNANSWERED::toAnomaly)
         .map(run::with)
         .orElse(run);
+  }
+
+  /** Real processes can take over only if there is source code to build them from. */
+  private Trace newPollingGuard() {
+    UserProgram program = spec.program();
+    return program != null && program.isSource() ? new PollingGuard() : Trace.NONE;
   }
 
   /** Real processes can take over a small test of a module at little cost. */
