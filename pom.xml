@@ -614,6 +614,8 @@
         <quarkus-test.phase>none</quarkus-test.phase>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.parallel>false</test.parallel>
+        <!-- Quarkus keeps a test profile's system properties set until its JVM ends -->
+        <reuseForks>false</reuseForks>
       </properties>
     </profile>
 
