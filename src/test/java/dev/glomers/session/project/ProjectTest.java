@@ -37,6 +37,14 @@ class ProjectTest {
     return ProjectFile.read(root);
   }
 
+  @Test
+  void cacheThatPythonWritesDuringATestIsNoInput() throws IOException {
+    Path script = Files.writeString(root.resolve("node.py"), "");
+    Files.writeString(Files.createDirectory(root.resolve("__pycache__")).resolve("node.pyc"), "");
+
+    assertThat(ProjectFiles.inputs(List.of(root)).files()).containsExactly(script);
+  }
+
   private Project open() throws IOException {
     return new Project(
         root, "1", (program, open) -> Optional.of(Discovery.Probe.NOTHING), notice -> {});

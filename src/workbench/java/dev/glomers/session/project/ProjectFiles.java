@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * {@link #sources} are an estimate, which serves to find programs and to notice saves.
  */
 public final class ProjectFiles {
-  /** The records of Git and of Glomers, which change although no program does. */
-  private static final Set<String> RECORDS = Set.of(".git", CacheDirectory.NAME, ProjectFile.NAME);
+  /** The records of Git, of Python and of Glomers, which change although no program does. */
+  private static final Set<String> RECORDS =
+      Set.of(".git", "__pycache__", CacheDirectory.NAME, ProjectFile.NAME);
 
   /** The directories that hold what tools have built or downloaded. */
   private static final Set<String> GENERATED_DIRECTORIES =
