@@ -103,7 +103,7 @@ final class ProgressTable {
     }
     if (!result.statuses().stream().allMatch(PartStatus::isCurrent)) {
       out.printCommand(
-          "to test today's programs:", ReplayCommand.formatCheck(result.spec(), PartSelector.ALL));
+          "to test all parts again:", ReplayCommand.formatCheck(result.spec(), PartSelector.ALL));
     }
   }
 
