@@ -52,6 +52,16 @@ class BodyTextTest {
   }
 
   @Test
+  void logOfTheKeyRanksAboveALogWhoseFirstOffsetEqualsTheKey() {
+    assertThat(
+            describe(
+                "n0",
+                "c1",
+                "'type':'poll_ok','msgs':{'3':[[7,5],[8,6],[9,7]],'7':[[0,4],[1,5],[2,6]]}"))
+        .contains("7:");
+  }
+
+  @Test
   void topologyShowsTheNeighborsOfItsReceiver() {
     assertThat(
             describe(

@@ -215,7 +215,8 @@ public final class BodyText {
     List<Long> numbers = container.get(index).integers();
     long leader = subject.key().orElse(subject.value().orElse(Long.MIN_VALUE));
     boolean beginsWithKey = numbers.indexOf(leader) == 0;
-    return (isNamedByKey(container, index) || beginsWithKey ? 4 : 0)
+    return (isNamedByKey(container, index) ? 8 : 0)
+        + (beginsWithKey ? 4 : 0)
         + (hasKey ? 2 : 0)
         + (hasValue ? 1 : 0);
   }
