@@ -1,6 +1,7 @@
 package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.Comparator;
@@ -57,13 +58,50 @@ final class Deliveries {
     }
   }
 
-  /** Returns whether the node has received a value in another form, such as a range or a bitmap. */
-  boolean hasEncodedValue() {
-    return !undelivered.isEmpty();
+  /**
+   * Returns whether a message may have had the value in a form that a search for its digits misses,
+   * such as a range, a bit or a part of a sum. Many encoders also omit a field whose value is 0.
+   */
+  boolean mayTravelUnseen(Focus focus, ValuePath path) {
+    Call source = path.source().orElseThrow();
+    Call target = path.target().orElseThrow();
+    Set<String> reached = new HashSet<>(Set.of(source.node()));
+    path.carriers().stream()
+        .filter(RecordedMessage::hasArrived)
+        .forEach(carrier -> reached.add(carrier.dest()));
+    boolean hasArrivedUnseen =
+        focus.run().calls().stream()
+            .filter(call -> call.type().equals(target.type()) && !reached.contains(call.node()))
+            .flatMap(call -> call.reply().stream())
+            .anyMatch(focus.subject()::isPairedIn);
+    boolean hasSourceSent =
+        focus.serverMessages().stream()
+            .filter(message -> message.src().equals(source.node()))
+            .anyMatch(source.request()::arrivedBefore);
+    boolean wasSentToTarget =
+        path.carriers().stream()
+            .anyMatch(sent -> sent.dest().equals(target.node()) && target.endsAfter(sent));
+    return !undelivered.isEmpty()
+        || (hasArrivedUnseen && !wasSentToTarget)
+        || (path.carriers().isEmpty()
+            && hasSourceSent
+            && (focus.subject().value().orElseThrow() == 0
+                || !sendsOtherValuesAsNumbers(focus, source)));
   }
 
-  /** Returns the delivery of the value that reached the node last. */
+  private static boolean sendsOtherValuesAsNumbers(Focus focus, Call source) {
+    Set<Long> otherValues = new HashSet<>();
+    focus.run().calls().stream()
+        .filter(
+            call ->
+                call.isOfMainPhase() && call.type().equals(source.type()) && !call.equals(source))
+        .forEach(call -> otherValues.addAll(call.request().numbers()));
+    return focus.serverMessages().stream()
+        .anyMatch(message -> message.numbers().stream().anyMatch(otherValues::contains));
+  }
+
+  /** Returns the delivery of the value that reached the node last, if all deliveries are known. */
   Optional<Delivery> last() {
-    return last;
+    return undelivered.isEmpty() ? last : Optional.empty();
   }
 }

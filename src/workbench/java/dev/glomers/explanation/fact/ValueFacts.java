@@ -11,10 +11,8 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the facts about the value that an anomaly is about: where it came from, and went to. */
@@ -98,13 +96,9 @@ final class ValueFacts {
       return List.of(Fact.of(Kind.VALUE_RECEIVED, sentence, arrival.get()));
     }
     Deliveries deliveries = new Deliveries(focus, source.type(), target);
-    // If values travel in another form, any message may have had the missing value.
-    if (deliveries.hasEncodedValue()) {
-      return List.of();
-    }
     return Stream.of(
             deliveries.last().flatMap(last -> findBacklog(last, target)),
-            findMissingDelivery(source, target))
+            findMissingDelivery(source, target, deliveries))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -188,10 +182,11 @@ final class ValueFacts {
   }
 
   /** Checks whether the messages with the value for a node were all dropped, or never sent. */
-  private Optional<Fact> findMissingDelivery(Call source, Call target) {
+  private Optional<Fact> findMissingDelivery(Call source, Call target, Deliveries deliveries) {
     String node = target.node();
     // TrafficFacts says if no message was sent at all, and a node needs none for its own value.
     if (focus.serverMessages().isEmpty()
+        || deliveries.mayTravelUnseen(focus, path)
         || (source.node().equals(node) && !path.carriers().isEmpty())) {
       return Optional.empty();
     }
@@ -206,8 +201,7 @@ final class ValueFacts {
             .toList();
     if (addressed.isEmpty()) {
       // A value that is in a store need not be sent to any node.
-      if (path.carriers().stream().anyMatch(RecordedMessage::isToService)
-          || mayTravelUnseen(source, target)) {
+      if (path.carriers().stream().anyMatch(RecordedMessage::isToService)) {
         return Optional.empty();
       }
       String messages = path.carriers().isEmpty() ? "between servers" : "from a server to " + node;
@@ -231,40 +225,5 @@ final class ValueFacts {
                 path.describeValue(),
                 Phrases.time(last.sentNanos()));
     return Optional.of(Fact.of(Kind.VALUE_DROPPED, sentence, last));
-  }
-
-  /**
-   * Returns whether a message may have had the value in a form that a search for its digits misses,
-   * such as a bit or a part of a sum. Many encoders also omit a field whose value is 0.
-   */
-  private boolean mayTravelUnseen(Call source, Call target) {
-    Set<String> reached = new HashSet<>(Set.of(source.node()));
-    path.carriers().stream()
-        .filter(RecordedMessage::hasArrived)
-        .forEach(carrier -> reached.add(carrier.dest()));
-    boolean hasArrivedUnseen =
-        focus.run().calls().stream()
-            .filter(call -> call.type().equals(target.type()) && !reached.contains(call.node()))
-            .flatMap(call -> call.reply().stream())
-            .anyMatch(subject::isPairedIn);
-    boolean hasSourceSent =
-        focus.serverMessages().stream()
-            .filter(message -> message.src().equals(source.node()))
-            .anyMatch(source.request()::arrivedBefore);
-    return hasArrivedUnseen
-        || (path.carriers().isEmpty()
-            && hasSourceSent
-            && (subject.value().orElseThrow() == 0 || !sendsOtherValuesAsNumbers(source)));
-  }
-
-  private boolean sendsOtherValuesAsNumbers(Call source) {
-    Set<Long> otherValues = new HashSet<>();
-    focus.run().calls().stream()
-        .filter(
-            call ->
-                call.isOfMainPhase() && call.type().equals(source.type()) && !call.equals(source))
-        .forEach(call -> otherValues.addAll(call.request().numbers()));
-    return focus.serverMessages().stream()
-        .anyMatch(message -> message.numbers().stream().anyMatch(otherValues::contains));
   }
 }
