@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,51 @@ class FactsTest {
     ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 1, bug.limits());
 
     assertThat(explained.explanation().orElseThrow().factKinds()).containsExactly(kind);
+  }
+
+  /** The nodes keep all values in one text, such as "0,1,2", which their readers get too late. */
+  @Test
+  void missingValueIsFollowedThroughAStoredText() {
+    StringJoiner allValues = new StringJoiner(",");
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("read")) {
+            request.rpc(
+                "seq-kv",
+                "'type':'read','key':'values'",
+                read -> request.acknowledge(",'messages':[" + read.path("value").asText() + "]"));
+          } else {
+            allValues.add(request.field("message").asText());
+            String write = "'type':'write','key':'values','value':'" + allValues + "'";
+            request.rpc("seq-kv", write, written -> request.acknowledge(""));
+          }
+        };
+
+    assertThat(new ScriptedBug("broadcast", 5, handler).explain(1).factKinds())
+        .contains(Fact.Kind.STALE_REPLY);
+  }
+
+  /** Each value replaces a list. A counter, which reads fetch first, happens to equal the value. */
+  @Test
+  void counterThatEqualsALostValueDoesNotHideTheOverwrite() {
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("read")) {
+            request.rpc("lin-kv", "'type':'read','key':'count'", count -> {});
+            request.rpc(
+                "lin-kv",
+                "'type':'read','key':'values'",
+                read -> request.acknowledge(",'messages':[" + read.at("/value/0").asText() + "]"));
+          } else {
+            String value = request.field("message").asText();
+            request.rpc("lin-kv", "'type':'write','key':'count','value':" + value, counted -> {});
+            String write = "'type':'write','key':'values','value':[" + value + "]";
+            request.rpc("lin-kv", write, written -> request.acknowledge(""));
+          }
+        };
+
+    assertThat(new ScriptedBug("broadcast", 5, handler).explain(1).factKinds())
+        .contains(Fact.Kind.OVERWRITE);
   }
 
   /** In a busy run, seq-kv also accepts some writes on an outdated copy, without any effect. */
