@@ -93,6 +93,56 @@ class SliceTest {
         .containsPattern("seq-kv → (n\\d) error 22 .*\n\\1 → c\\d+ add_ok");
   }
 
+  /** The store refuses the first add, which then releases a lock as every other add does. */
+  @Test
+  void lostAddShowsTheAddThatChangedOnlyOtherKeys() {
+    AtomicInteger addCount = new AtomicInteger();
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("read")) {
+            request.acknowledge(",'value':0");
+            return;
+          }
+          boolean isFirst = request.field("delta").asInt() > 0 && addCount.incrementAndGet() == 1;
+          String update = isFirst ? "'type':'cas','from':70,'to':71" : "'type':'write','value':1";
+          String unlock = "'type':'write','key':'lock','value':0";
+          request.rpc(
+              "lin-kv",
+              update + ",'key':'sum'",
+              updated -> request.rpc("lin-kv", unlock, unlocked -> request.acknowledge("")));
+        };
+    Bug bug = new ScriptedBug("g-counter", 1, handler);
+
+    assertThat(rowsOf(bug, bug.test().but().rate(30).build(), 1))
+        .containsSubsequence("to=71", "error 2", "add_ok");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"msg_id, 1", "version, 0"})
+  void silentHandlerIsNamedOnlyIfItOwesAReply(String field, int waitCount) {
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (request.type().equals("broadcast")) {
+            request.sendToPeers(
+                "'type':'copy','%s':99,'message':%s".formatted(field, request.field("message")));
+          }
+          request.acknowledge(request.type().equals("read") ? ",'messages':[]" : "");
+        };
+    Bug bug = new ScriptedBug("broadcast", 2, handler);
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test()).run(1, transcript);
+    List<ThreadDump.Stack> handlers =
+        transcript.messages().stream()
+            .filter(message -> message.type().equals("copy"))
+            .map(copy -> new Origin(copy.id(), List.of(new SourceLine("main.go", 1))))
+            .map(origin -> new ThreadDump.Stack(true, ThreadDump.Activity.HAS_RETURNED, origin))
+            .toList();
+    transcript.dumpedThreads(0, "n1", new ThreadDump(handlers));
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits())
+        .hasSize(waitCount);
+  }
+
   @Test
   void wrongSumShowsTheAddThatChangedTheStoreTwice() {
     AtomicInteger addCount = new AtomicInteger();
@@ -118,22 +168,14 @@ class SliceTest {
 
   @Test
   void skippedMessageShowsTheReadOfItsEntry() throws IOException {
-    Bug bug = LogBug.COUNTED_LOG_POLL_SKIPS_GAP;
-
-    String rows =
-        new Exposures("explanations")
-            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+    String rows = rowsOfExposure(LogBug.COUNTED_LOG_POLL_SKIPS_GAP);
 
     assertThat(rows).containsPattern("(?s)read key=(\\S+)\n[^\n]*error 20.*write key=\\1");
   }
 
   @Test
   void valueThatWasNeverSentShowsThePartitionOfItsTime() throws IOException {
-    Bug bug = BroadcastBug.FAILED_BATCH_REPLACES_PENDING;
-
-    String rows =
-        new Exposures("explanations")
-            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+    String rows = rowsOfExposure(BroadcastBug.FAILED_BATCH_REPLACES_PENDING);
 
     assertThat(rows).containsSubsequence("partition: ", "DROPPED", "read_ok");
   }
@@ -167,11 +209,7 @@ class SliceTest {
 
   @Test
   void duplicateShowsBothCopiesOfTheForwardedRequest() throws IOException {
-    Bug bug = LogBug.OWNED_LOG_FORWARDS_TWICE;
-
-    String rows =
-        new Exposures("explanations")
-            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+    String rows = rowsOfExposure(LogBug.OWNED_LOG_FORWARDS_TWICE);
 
     assertThat(rows).containsPattern("(n\\d → n\\d send .*\n)\\1");
   }
@@ -285,13 +323,14 @@ class SliceTest {
 
   @Test
   void cycleShowsTheReadThatOrdersItsWrites() throws IOException {
-    Bug bug = TransactionBug.TXN_ORDERS_BY_MSG_ID;
-
-    String rows =
-        new Exposures("explanations")
-            .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
+    String rows = rowsOfExposure(TransactionBug.TXN_ORDERS_BY_MSG_ID);
 
     assertThat(rows).containsPattern("txn_ok txn=.…,.\"r\",8,\\d+.,….$");
+  }
+
+  private static String rowsOfExposure(Bug bug) throws IOException {
+    return new Exposures("explanations")
+        .run(bug.toString(), bug.test(), (test, seed) -> rowsOf(bug, test, seed));
   }
 
   private static String rowsOf(Bug bug, OfficialTest test, long seed) {

@@ -5,6 +5,7 @@ import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.fact.Facts;
+import dev.glomers.explanation.fact.StoreCall;
 import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.ValuePath;
@@ -117,14 +118,15 @@ public final class Explainer {
     AnomalyKind kind = AnomalyKinds.named(anomaly.kind());
     Focus focus = new Focus(run, kind.gravity(), anomaly.evidence());
     ValuePath path = new ValuePath(focus);
-    List<Fact> facts = Facts.findAll(focus, path);
+    List<StoreCall> storeCalls = StoreCall.among(focus.serverMessages());
+    List<Fact> facts = Facts.findAll(focus, path, storeCalls);
     Waits waits = new Waits(focus);
     List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
     anomaly.evidence().messageIds().forEach(id -> run.message(id).ifPresent(leads::add));
     findTrigger(focus).ifPresent(leads::add);
     path.findErasure().ifPresent(erasure -> leads.addAll(erasure.exchange()));
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
-    List<RecordedMessage> slice = Slice.select(focus, path, facts, leads);
+    List<RecordedMessage> slice = Slice.select(focus, path, storeCalls, facts, leads);
     addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
     List<Wait> blocked = waits.describe();
@@ -257,7 +259,9 @@ public final class Explainer {
         hasTooManyMessages && run.transcript().isComplete()
             ? List.of(Facts.countMessagesByType(run))
             : List.of();
-    List<RecordedMessage> slice = Slice.select(focus, new ValuePath(focus), facts, List.of());
+    List<RecordedMessage> slice =
+        Slice.select(
+            focus, new ValuePath(focus), StoreCall.among(focus.serverMessages()), facts, List.of());
     addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
     List<String> details = slowest.map(Evidence::summary).stream().toList();

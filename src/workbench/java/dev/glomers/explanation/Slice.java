@@ -1,6 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.fact.Fact;
+import dev.glomers.explanation.fact.StoreCall;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Subject;
 import dev.glomers.explanation.focus.ValuePath;
@@ -72,10 +73,10 @@ final class Slice {
       new TreeSet<>(Comparator.comparingLong(RecordedMessage::id));
   private final Map<Shape, Integer> countsByShape = new HashMap<>();
 
-  private Slice(Focus focus) {
+  private Slice(Focus focus, List<StoreCall> storeCalls) {
     this.focus = focus;
     run = focus.run();
-    storeWork = new StoreWork(focus);
+    storeWork = new StoreWork(focus, storeCalls);
   }
 
   /**
@@ -85,8 +86,12 @@ final class Slice {
    *     blocked on a lock
    */
   static List<RecordedMessage> select(
-      Focus focus, ValuePath path, List<Fact> facts, List<RecordedMessage> leads) {
-    Slice slice = new Slice(focus);
+      Focus focus,
+      ValuePath path,
+      List<StoreCall> storeCalls,
+      List<Fact> facts,
+      List<RecordedMessage> leads) {
+    Slice slice = new Slice(focus, storeCalls);
     List<RecordedMessage> cited =
         facts.stream()
             .flatMap(fact -> Stream.concat(fact.messageIds().stream(), fact.contextIds().stream()))
@@ -207,8 +212,8 @@ final class Slice {
 
   /**
    * An anomaly such as a wrong sum names only a read. If no fact has singled out a write, one write
-   * stands for all: one that ended with a refusal, and so may not have counted, or else the last of
-   * those that changed a store most often, and so may have counted twice.
+   * stands for all: one that gave up after a refusal, and so may not have counted, or else the last
+   * of those that changed a store most often, and so may have counted twice.
    */
   private void offerExampleOfWrite() {
     if (selected.stream().anyMatch(RecordedMessage::isBetweenServers)
@@ -216,7 +221,7 @@ final class Slice {
       return;
     }
     Comparator<Call> bySuspicion =
-        Comparator.comparing(storeWork::endsWithRefusal)
+        Comparator.comparing((Call call) -> storeWork.findAbandonedWrite(call).isPresent())
             .thenComparingInt(call -> storeWork.writesFor(call).size());
     Optional<Call> example =
         run.calls().stream()
@@ -225,6 +230,7 @@ final class Slice {
             .max(bySuspicion.thenComparingLong(call -> call.request().id()));
     if (example.isPresent()) {
       offer(example.get().request().exchange());
+      storeWork.findAbandonedWrite(example.get()).ifPresent(cas -> offer(cas.request().exchange()));
       storeWork.writesFor(example.get()).forEach(write -> offer(write.request().exchange()));
     }
   }

@@ -17,10 +17,9 @@ final class StoreWork {
   private final boolean hasOrigins;
   private final NavigableMap<Long, StoreCall> accessesByRequestId = new TreeMap<>();
 
-  StoreWork(Focus focus) {
+  StoreWork(Focus focus, List<StoreCall> accesses) {
     this.focus = focus;
-    StoreCall.among(focus.serverMessages())
-        .forEach(access -> accessesByRequestId.put(access.request().id(), access));
+    accesses.forEach(access -> accessesByRequestId.put(access.request().id(), access));
     hasOrigins = focus.run().hasOrigins();
   }
 
@@ -74,10 +73,20 @@ final class StoreWork {
         .toList();
   }
 
-  /** Returns whether a call succeeded although a store had refused its last access. */
-  boolean endsWithRefusal(Call call) {
+  /**
+   * Finds a refused write of a call that succeeded although none of its writes to that key did. The
+   * call may still have changed other keys, such as a lock.
+   */
+  Optional<StoreCall> findAbandonedWrite(Call call) {
     List<StoreCall> own = hasOrigins || focus.isOnlyOpenCall(call) ? accessesFor(call) : List.of();
-    return !call.hasFailed() && !own.isEmpty() && own.get(own.size() - 1).isRefusedWrite();
+    List<String> changed = writesFor(call).stream().map(StoreCall::location).toList();
+    return own.stream()
+        .filter(
+            access ->
+                !call.hasFailed()
+                    && access.isRefusedWrite()
+                    && !changed.contains(access.location()))
+        .reduce((earlier, later) -> later);
   }
 
   /** A real process reports no causes, so any of its accesses during a call may serve the call. */

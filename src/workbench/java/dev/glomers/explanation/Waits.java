@@ -143,22 +143,24 @@ final class Waits {
     return waits;
   }
 
-  /** Returns the handlers that got one of some messages, and returned without sending anything. */
+  /** Returns the handlers that owed a reply to one of some messages, but sent nothing. */
   List<Wait> describeSilentHandlers(List<RecordedMessage> shown) {
     Map<List<SourceLine>, Wait> byHandler = new LinkedHashMap<>();
     for (ThreadDump dump : focus.run().transcript().threadDumps().values()) {
       for (Stack stack : dump.stacks()) {
         List<SourceLine> handler = stack.origin().stack();
-        causeOf(stack)
-            .filter(unused -> stack.activity() == Activity.HAS_RETURNED && !handler.isEmpty())
-            .filter(message -> shown.contains(message) && message.reply().isEmpty())
-            .ifPresent(
-                message -> {
-                  String sentence =
-                      "The %s handler of %s returned without sending anything."
-                          .formatted(message.type(), message.dest());
-                  byHandler.putIfAbsent(handler, new Wait(sentence, handler));
-                });
+        Optional<RecordedMessage> unanswered =
+            causeOf(stack)
+                .filter(shown::contains)
+                .filter(message -> message.isRequest() && message.reply().isEmpty());
+        if (stack.activity() == Activity.HAS_RETURNED
+            && !handler.isEmpty()
+            && unanswered.isPresent()) {
+          String sentence =
+              "The %s handler of %s returned without sending anything."
+                  .formatted(unanswered.get().type(), unanswered.get().dest());
+          byHandler.putIfAbsent(handler, new Wait(sentence, handler));
+        }
       }
     }
     return List.copyOf(byHandler.values());

@@ -12,10 +12,10 @@ public final class Facts {
   private Facts() {}
 
   /** Returns all facts that hold, in the order of their {@linkplain Fact.Kind kinds}. */
-  public static List<Fact> findAll(Focus focus, ValuePath path) {
+  public static List<Fact> findAll(Focus focus, ValuePath path, List<StoreCall> storeCalls) {
     return Stream.of(
             new ReplyFacts(focus).findAll(),
-            new StoreFacts(focus, path).findAll(),
+            new StoreFacts(focus, path, storeCalls).findAll(),
             new ValueFacts(focus, path).findAll(),
             new TrafficFacts(focus).findAll())
         .flatMap(found -> found)

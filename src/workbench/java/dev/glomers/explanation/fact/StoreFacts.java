@@ -30,11 +30,11 @@ final class StoreFacts {
   private final BodyText bodyText;
   private final List<StoreCall> calls;
 
-  StoreFacts(Focus focus, ValuePath path) {
+  StoreFacts(Focus focus, ValuePath path, List<StoreCall> calls) {
     this.focus = focus;
     this.path = path;
+    this.calls = calls;
     bodyText = new BodyText(focus.subject().withoutKey());
-    calls = StoreCall.among(focus.serverMessages());
   }
 
   Stream<Fact> findAll() {
