@@ -226,6 +226,10 @@ class PicturesIT {
     tab.press("End");
     tab.assertShows(oldLeader, "term 2", "no-op");
     assertThat(tab.page.locator(oldLeader)).not().containsText("key 1: 6");
+    Object termsInCaptions =
+        tab.page.evaluate(
+            "view.run.messages.flatMap(each => describeSending(each).match(/term \\d+/) ?? [])");
+    assertThat((List<?>) termsInCaptions).map(String::valueOf).containsOnly("term 1", "term 2");
   }
 
   @Test

@@ -14,6 +14,8 @@ import {
 
 /** @typedef {Record<string, any>} Body the parsed body of a message */
 
+const TERMS_PER_ROUND = 1_000_000_000;
+
 /**
  * What each request asks for. A phrase completes "n1 asks n0 to …".
  *
@@ -40,7 +42,7 @@ export const REQUESTS = {
       ? `run a transaction of ${txn.length} steps`
       : `${joinWithAnd(txn.map(describeTxnStep))} in one transaction`,
   request_vote: ({ term, trial }) =>
-    `grant a ${trial ? "pre-vote" : "vote"} for term ${describeValue(term)}`,
+    `grant a ${trial ? "pre-vote" : "vote"} for ${describeTerm(term)}`,
 };
 
 /**
@@ -90,7 +92,7 @@ export const CONTENTS = {
       : `a sync reply with ${describeExtents(batch.log)}`,
   // Raft
   vote: ({ asked, granted }) => {
-    const vote = `${asked.trial ? "pre-vote" : "vote"} for term ${describeValue(asked.term)}`;
+    const vote = `${asked.trial ? "pre-vote" : "vote"} for ${describeTerm(asked.term)}`;
     return granted ? `a ${vote}` : `a refusal to ${vote}`;
   },
   append_entries: describeAppendEntries,
@@ -238,5 +240,16 @@ function describeAppendEntries({ term, snapshot, prev_index: previous, entries }
   } else if (entries.length > 1) {
     parts.push(`log entries ${previous + 1} to ${previous + entries.length}`);
   }
-  return `${joinWithAnd(parts) || "a heartbeat"} in term ${describeValue(term)}`;
+  return `${joinWithAnd(parts) || "a heartbeat"} in ${describeTerm(term)}`;
+}
+
+/**
+ * Names a term as the nodes' cards and logs do: by its round, without the nine random digits that
+ * Terms.java appends. A user's node may count its terms from 1, and such a term is shown whole.
+ *
+ * @param {number} term
+ */
+function describeTerm(term) {
+  const round = term >= TERMS_PER_ROUND ? Math.floor(term / TERMS_PER_ROUND) : term;
+  return `term ${describeValue(round)}`;
 }
