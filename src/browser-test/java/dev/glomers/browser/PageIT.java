@@ -80,6 +80,20 @@ class PageIT {
   }
 
   @Test
+  void resultsSayWhyTheirTableHasMoreMessagesThanTheirFigure() {
+    tab.open("part=lin-kv" + FixedTuning.addressParameters("lin-kv") + NO_FAULTS);
+
+    int figure = sumOf(".card:has-text('messages between servers') b");
+    int table = sumOf(".traffic td:text-is('servers') + td");
+    assertThat(tab.page.textContent(".traffic"))
+        .contains("sent " + (table - figure) + " of these messages after", "first " + figure);
+  }
+
+  private int sumOf(String selector) {
+    return tab.page.locator(selector).allTextContents().stream().mapToInt(Integer::parseInt).sum();
+  }
+
+  @Test
   void failureOpensAsItsDiagramAndTheAnimationFitsTheScreen() {
     tab.page.setViewportSize(1280, 800);
     tab.open(FAILING_LOG);

@@ -27,10 +27,13 @@ function summaryOf({ result, ids, end }) {
 function tablesOf({ result, steps, notes, faults, logs }) {
   const traffic = Object.entries(result.traffic).sort(([, [a]], [, [b]]) => b - a).map(([kind, [messages, bytes]]) =>
     [kind.replace(/\w+ /, ""), kind.split(" ")[0], count(messages), count(messages / Math.max(1, result.operations)), count(Math.round(bytes / messages))]);
+  const serverTraffic = Object.entries(result.traffic).filter(([kind]) => kind.startsWith("servers "));
+  const uncounted = serverTraffic.reduce((sum, [, [messages]]) => sum + messages, 0) - result.messages;
   const list = all => make("ol.events", all.slice(0, 500).map(step => row(step)));
   return [
     section("The story", list(steps.length <= LONGEST_STORY ? steps : notes)),
-    section("Messages by type", { className: "traffic" }, table(["type", "with", "messages", "per op", "bytes"], traffic)),
+    section("Messages by type", { className: "traffic" }, table(["type", "with", "messages", "per op", "bytes"], traffic),
+      uncounted > 0 && make("p.hint", `The servers sent ${count(uncounted)} of these messages after Maelstrom's test would have ended. The figures above count only their first ${count(result.messages)}.`)),
     faults.length > 0 && section("Faults", make("p", result.effects), table(["from", "to", "what"],
       faults.map(({ time, end, name, what }) => [...[time, end].map(each => each < Infinity && seconds(each).replace(" ", "\u00a0")), describeFaultStart(name, what)]))),
     logs.length > 0 && section("What the nodes logged", list(logs)),
