@@ -45,7 +45,11 @@ final class KafkaReplica implements Items {
   /** The commits that name an entry which is not visible yet, oldest first. */
   private final List<WaitingCommit> waitingCommits = new ArrayList<>();
 
-  /** Completes once this node knows every commit that it may have reported before a restart. */
+  /**
+   * Completes once this node may list commits. A node that has recovered its journal waits for no
+   * peer. Until it has caught up, it may therefore list a lower commit than a peer's commit that it
+   * listed before the crash.
+   */
   private final CompletableFuture<Void> caughtUp = new NonBlockingFuture<>();
 
   /** Whether the gossip engine is still passing the recovered items to this replica. */
