@@ -19,8 +19,8 @@ final class SolutionOption {
       names = "--solution",
       paramLabel = "<name>",
       description =
-          "Run this Java challenge: tuned or textbook, which are our two solutions of the part,"
-              + " or the name of any challenge, such as textbook-flooding.")
+          "Run this Java challenge: tuned (our tuned solution, or in a Quarkus project your bean),"
+              + " textbook, or any challenge's name, such as textbook-flooding.")
   @Nullable String name;
 
   /** Returns the property that this option sets, or an empty map if the option is absent. */
