@@ -63,9 +63,9 @@ class SearchTest {
   }
 
   @Test
-  void seedsReplaceTheDrawnOverlaps() throws IOException {
+  void seedsDoNotReplaceTheDrawnOverlaps() throws IOException {
     assertThat(runOfficialSeeds("3c", Search.Budget.OF_BEANS)).isEqualTo(30);
-    assertThat(nextRound()).hasSize(3).map(Trial::kind).doesNotContain(TrialKind.OVERLAP);
+    assertThat(nextRound()).hasSize(4).map(Trial::kind).contains(TrialKind.OVERLAP);
   }
 
   @Test

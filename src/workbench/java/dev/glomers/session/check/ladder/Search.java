@@ -141,15 +141,7 @@ final class Search {
   /** Returns whether the later rounds should run a trial. */
   boolean hasBudgetFor(Trial trial) {
     long workLeft = trial.looksForRace() ? raceWorkLeft : networkWorkLeft;
-    return (workLeft > 0 && !isCoveredByOfficialSeeds(trial))
-        || System.nanoTime() - deadlineNanos < 0;
-  }
-
-  /** The requests of the further official seeds overlap too, because their messages take time. */
-  private boolean isCoveredByOfficialSeeds(Trial trial) {
-    return trial.kind() == TrialKind.OVERLAP
-        && !furtherOfficial.isEmpty()
-        && hasBudgetForOfficialRun();
+    return workLeft > 0 || System.nanoTime() - deadlineNanos < 0;
   }
 
   void endLaterRounds() {
