@@ -4,6 +4,7 @@ import static dev.glomers.session.beans.QuarkusStarter.LINE_OF_STATEMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.Suite;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.Row;
@@ -21,7 +22,10 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,9 +117,16 @@ class QuickBuildTest {
     assertThat(simulateEcho().log().get(0)).contains("field is null");
   }
 
+  /** Each case needs a compilation, so the quick suite has one case for each message. */
+  static Collection<RefusedWiring> refusedWirings() {
+    Map<String, RefusedWiring> byMessage = new LinkedHashMap<>();
+    RefusedWiring.all().forEach(wiring -> byMessage.putIfAbsent(wiring.message(), wiring));
+    return Suite.choose(byMessage.values(), RefusedWiring.all());
+  }
+
   /** {@code QuarkusProjectIT} shows that Quarkus refuses each of these. */
   @ParameterizedTest
-  @MethodSource("dev.glomers.session.beans.RefusedWiring#all")
+  @MethodSource("refusedWirings")
   void wiringThatQuarkusRefusesIsRefusedBeforeTheRun(RefusedWiring wiring) throws Exception {
     wiring.addTo(starter);
 

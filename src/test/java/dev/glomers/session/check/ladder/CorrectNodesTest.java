@@ -111,8 +111,16 @@ class CorrectNodesTest {
     }
   }
 
+  /** The quick suite runs each node only in the last of its parts. */
+  static Stream<Arguments> nodesAndOfficialParts() {
+    return Suite.choose(
+        CorrectNodes.all().stream()
+            .map(node -> Arguments.of(node, node.parts().get(node.parts().size() - 1))),
+        nodesAndParts());
+  }
+
   @ParameterizedTest(name = "{0} in {1}")
-  @MethodSource("nodesAndParts")
+  @MethodSource("nodesAndOfficialParts")
   void officialTestsFindAtMostTheKnownWeaknesses(CorrectNode node, String number) {
     Part part = Parts.find().get(number);
     Set<String> known = WEAKNESSES.getOrDefault(node.name(), Set.of());
