@@ -126,7 +126,8 @@ public final class Explainer {
     findTrigger(focus).ifPresent(leads::add);
     path.findErasure().ifPresent(erasure -> leads.addAll(erasure.exchange()));
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
-    List<RecordedMessage> slice = Slice.select(focus, path, storeCalls, facts, leads);
+    StoreWork work = new StoreWork(focus, storeCalls);
+    List<RecordedMessage> slice = Slice.select(focus, path, work, facts, leads);
     addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
     List<Wait> blocked = waits.describe();
@@ -259,9 +260,8 @@ public final class Explainer {
         hasTooManyMessages && run.transcript().isComplete()
             ? List.of(Facts.countMessagesByType(run))
             : List.of();
-    List<RecordedMessage> slice =
-        Slice.select(
-            focus, new ValuePath(focus), StoreCall.among(focus.serverMessages()), facts, List.of());
+    StoreWork work = new StoreWork(focus, StoreCall.among(focus.serverMessages()));
+    List<RecordedMessage> slice = Slice.select(focus, new ValuePath(focus), work, facts, List.of());
     addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
     List<String> details = slowest.map(Evidence::summary).stream().toList();

@@ -1,7 +1,6 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.fact.Fact;
-import dev.glomers.explanation.fact.StoreCall;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Subject;
 import dev.glomers.explanation.focus.ValuePath;
@@ -73,10 +72,10 @@ final class Slice {
       new TreeSet<>(Comparator.comparingLong(RecordedMessage::id));
   private final Map<Shape, Integer> countsByShape = new HashMap<>();
 
-  private Slice(Focus focus, List<StoreCall> storeCalls) {
+  private Slice(Focus focus, StoreWork storeWork) {
     this.focus = focus;
     run = focus.run();
-    storeWork = new StoreWork(focus, storeCalls);
+    this.storeWork = storeWork;
   }
 
   /**
@@ -86,12 +85,8 @@ final class Slice {
    *     blocked on a lock
    */
   static List<RecordedMessage> select(
-      Focus focus,
-      ValuePath path,
-      List<StoreCall> storeCalls,
-      List<Fact> facts,
-      List<RecordedMessage> leads) {
-    Slice slice = new Slice(focus, storeCalls);
+      Focus focus, ValuePath path, StoreWork work, List<Fact> facts, List<RecordedMessage> leads) {
+    Slice slice = new Slice(focus, work);
     List<RecordedMessage> cited =
         facts.stream()
             .flatMap(fact -> Stream.concat(fact.messageIds().stream(), fact.contextIds().stream()))

@@ -81,11 +81,8 @@ final class StoreWork {
     List<StoreCall> own = hasOrigins || focus.isOnlyOpenCall(call) ? accessesFor(call) : List.of();
     List<String> changed = writesFor(call).stream().map(StoreCall::location).toList();
     return own.stream()
-        .filter(
-            access ->
-                !call.hasFailed()
-                    && access.isRefusedWrite()
-                    && !changed.contains(access.location()))
+        .filter(access -> !call.hasFailed() && access.isRefusedWrite())
+        .filter(refused -> !changed.contains(refused.location()))
         .reduce((earlier, later) -> later);
   }
 

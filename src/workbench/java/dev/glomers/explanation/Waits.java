@@ -149,16 +149,12 @@ final class Waits {
     for (ThreadDump dump : focus.run().transcript().threadDumps().values()) {
       for (Stack stack : dump.stacks()) {
         List<SourceLine> handler = stack.origin().stack();
-        Optional<RecordedMessage> unanswered =
-            causeOf(stack)
-                .filter(shown::contains)
-                .filter(message -> message.isRequest() && message.reply().isEmpty());
-        if (stack.activity() == Activity.HAS_RETURNED
-            && !handler.isEmpty()
-            && unanswered.isPresent()) {
+        boolean isSilent = stack.activity() == Activity.HAS_RETURNED && !hasReplied(stack);
+        Optional<RecordedMessage> request = causeOf(stack).filter(RecordedMessage::isRequest);
+        if (isSilent && !handler.isEmpty() && request.filter(shown::contains).isPresent()) {
           String sentence =
               "The %s handler of %s returned without sending anything."
-                  .formatted(unanswered.get().type(), unanswered.get().dest());
+                  .formatted(request.get().type(), request.get().dest());
           byHandler.putIfAbsent(handler, new Wait(sentence, handler));
         }
       }

@@ -61,8 +61,10 @@ final class Deliveries {
   /**
    * Returns whether a message may have had the value in a form that a search for its digits misses,
    * such as a range, a bit or a part of a sum. Many encoders also omit a field whose value is 0.
+   *
+   * @param addressed the messages to the target that have the digits
    */
-  boolean mayTravelUnseen(Focus focus, ValuePath path) {
+  boolean mayTravelUnseen(Focus focus, ValuePath path, List<RecordedMessage> addressed) {
     Call source = path.source().orElseThrow();
     Call target = path.target().orElseThrow();
     Set<String> reached = new HashSet<>(Set.of(source.node()));
@@ -78,11 +80,8 @@ final class Deliveries {
         focus.serverMessages().stream()
             .filter(message -> message.src().equals(source.node()))
             .anyMatch(source.request()::arrivedBefore);
-    boolean wasSentToTarget =
-        path.carriers().stream()
-            .anyMatch(sent -> sent.dest().equals(target.node()) && target.endsAfter(sent));
     return !undelivered.isEmpty()
-        || (hasArrivedUnseen && !wasSentToTarget)
+        || (hasArrivedUnseen && addressed.isEmpty())
         || (path.carriers().isEmpty()
             && hasSourceSent
             && (focus.subject().value().orElseThrow() == 0
@@ -92,9 +91,8 @@ final class Deliveries {
   private static boolean sendsOtherValuesAsNumbers(Focus focus, Call source) {
     Set<Long> otherValues = new HashSet<>();
     focus.run().calls().stream()
-        .filter(
-            call ->
-                call.isOfMainPhase() && call.type().equals(source.type()) && !call.equals(source))
+        .filter(Call::isOfMainPhase)
+        .filter(call -> call.type().equals(source.type()) && !call.equals(source))
         .forEach(call -> otherValues.addAll(call.request().numbers()));
     return focus.serverMessages().stream()
         .anyMatch(message -> message.numbers().stream().anyMatch(otherValues::contains));

@@ -186,7 +186,6 @@ final class ValueFacts {
     String node = target.node();
     // TrafficFacts says if no message was sent at all, and a node needs none for its own value.
     if (focus.serverMessages().isEmpty()
-        || deliveries.mayTravelUnseen(focus, path)
         || (source.node().equals(node) && !path.carriers().isEmpty())) {
       return Optional.empty();
     }
@@ -199,11 +198,12 @@ final class ValueFacts {
         path.carriers().stream()
             .filter(message -> message.dest().equals(node) && target.endsAfter(message))
             .toList();
+    // A value that is in a store need not be sent to any node.
+    boolean isStored = path.carriers().stream().anyMatch(RecordedMessage::isToService);
+    if (deliveries.mayTravelUnseen(focus, path, addressed) || (isStored && addressed.isEmpty())) {
+      return Optional.empty();
+    }
     if (addressed.isEmpty()) {
-      // A value that is in a store need not be sent to any node.
-      if (path.carriers().stream().anyMatch(RecordedMessage::isToService)) {
-        return Optional.empty();
-      }
       String messages = path.carriers().isEmpty() ? "between servers" : "from a server to " + node;
       String sentence =
           "%s, no message %s contained %s.".formatted(since, messages, path.describeValue());
