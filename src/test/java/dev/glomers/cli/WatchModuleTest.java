@@ -13,6 +13,7 @@ import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the server of {@code glomers watch} with a user's module. */
@@ -26,7 +27,7 @@ class WatchModuleTest extends WatchServerFixture {
         new UserProgram(GoNodes.moduleFile(), UserProgram.Kind.FILE, null, List.of("durable"));
     try (SimulatedModule module = SimulatedModule.build(program)) {
       server.close();
-      server = WatchSession.serve(ListenAddress.DEFAULT, module.toView());
+      server = WatchSession.serve(ListenAddress.DEFAULT, module.toView(), /* started= */ Map.of());
       List<JsonNode> plain = run(ADDRESS);
       List<JsonNode> killed = run(ADDRESS + interventions("1.5 kill n0", "1.6 start n0"));
 

@@ -86,12 +86,9 @@ public final class WatchSession {
    * Starts a server that simulates whichever run the visualizer requests.
    *
    * @param module the only module that an address can ask for, or null if there is none
+   * @param started describes the user's program; see {@link VisualizerHtml#forServer}
    */
-  public static VisualizerServer serve(ListenAddress listenAddress, @Nullable ModuleView module) {
-    return serve(listenAddress, module, /* started= */ Map.of());
-  }
-
-  private static VisualizerServer serve(
+  public static VisualizerServer serve(
       ListenAddress listenAddress, @Nullable ModuleView module, Map<String, String> started) {
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return listenAddress.listen(
