@@ -296,9 +296,8 @@ public abstract class ServerNode {
    * guard can then end the run before all other nodes have computed their share of a huge wave.
    */
   protected final void announceOutput(byte[] lines) {
-    world
-        .stormGuard()
-        .countEvents(IntStream.range(0, lines.length).filter(i -> lines[i] == '\n').count());
+    long count = IntStream.range(0, lines.length).filter(i -> lines[i] == '\n').count();
+    world.stormGuard().countEvents(count);
   }
 
   /**

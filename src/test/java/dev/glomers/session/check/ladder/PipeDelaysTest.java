@@ -13,16 +13,21 @@ import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PipeDelaysTest {
@@ -80,7 +85,7 @@ class PipeDelaysTest {
         on.request(
             Echo.class,
             request ->
-                last.updateAndGet(previous -> previous.thenCompose(unused -> write(store, 7000)))
+                last.updateAndGet(previous -> previous.thenCompose(unused -> write(store, 20_000)))
                     .thenApply(unused -> new EchoOk(request.echo())));
   }
 
@@ -93,7 +98,7 @@ class PipeDelaysTest {
   }
 
   /** A node that forgets the first request whose calls take any time, and serves all others. */
-  private static Challenge forgetfulEcho(KvClient store, Scheduler scheduler) {
+  private static Challenge forgetfulEcho(KvClient store, Scheduler scheduler, int calls) {
     AtomicBoolean hasForgotten = new AtomicBoolean();
     return (cluster, on) ->
         on.request(
@@ -101,7 +106,7 @@ class PipeDelaysTest {
             request -> {
               AtomicBoolean isLate = new AtomicBoolean();
               scheduler.after(Duration.ofMillis(1), () -> isLate.set(true));
-              return write(store, 10)
+              return write(store, calls)
                   .thenCompose(
                       unused ->
                           isLate.get() && !hasForgotten.getAndSet(true)
@@ -143,11 +148,13 @@ class PipeDelaysTest {
     }
   }
 
-  @Test
-  void workOfOtherClientsExcusesNoRequestThatIsNeverAnswered() throws IOException {
-    NodeFactory nodes = node -> forgetfulEcho(node.store("lin-kv"), node.scheduler());
+  @ParameterizedTest(name = "{1} requests a second with {0} calls each")
+  @CsvSource({"10, 100", "1500, 1"})
+  void workOfOtherClientsExcusesNoRequestThatIsNeverAnswered(int calls, int rate)
+      throws IOException {
+    NodeFactory nodes = node -> forgetfulEcho(node.store("lin-kv"), node.scheduler(), calls);
 
-    try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 6, /* rate= */ 100)) {
+    try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 6, rate)) {
       assertFailsOnlyWithDelays(runner);
     }
   }
@@ -165,6 +172,7 @@ class PipeDelaysTest {
   }
 
   @Test
+  @Tag("long")
   void waitingForALongRequestDoesNotCount() throws IOException {
     NodeFactory nodes = node -> queueingEcho(node.store("lin-kv"));
 
@@ -174,6 +182,19 @@ class PipeDelaysTest {
       assertThat(runner.simulationOf(delayed.test()).run(delayed.seed()).valid()).isFalse();
       assertThat(runner.run(delayed, Trace.NONE).run().anomalies()).isEmpty();
     }
+  }
+
+  @Test
+  void requestToANodeThatALateReplyHasSilencedIsNotStuck() {
+    UnansweredRequests requests = new UnansweredRequests();
+    String line = "{'src':'c1','dest':'n0','body':{'type':'echo','msg_id':1}}".replace('\'', '"');
+    requests.phase(0, Trace.MAIN_PHASE);
+    requests.sent(0, new Packet(0, "c1", "n0", line.getBytes(StandardCharsets.UTF_8), 0));
+    assertThat(requests.hasAnyOf(List.of("echo"))).isTrue();
+
+    requests.rejected(0, "n0", new Packet(-1, "n0", "c0", new byte[0], 0));
+
+    assertThat(requests.hasAnyOf(List.of("echo"))).isFalse();
   }
 
   @Test

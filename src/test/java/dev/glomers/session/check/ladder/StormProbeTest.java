@@ -8,12 +8,14 @@ import dev.glomers.guest.GoNodes;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.WasmPlatform;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.workload.Evidence;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -80,7 +83,7 @@ class StormProbeTest {
         Simulation.of(
             Parts.find().get("3b").tests().get(0),
             node -> new Relayer(node.bus(), node.scheduler(), hops, messagesPerTick));
-    return StormProbe.run(simulation, 1).findUnboundedGrowth(simulation);
+    return StormProbe.run(simulation, 1).findUnboundedGrowth();
   }
 
   @Test
@@ -153,12 +156,25 @@ class StormProbeTest {
       Simulation simulation = Simulation.of(test, new WasmPlatform(engines));
       StormProbe probe = StormProbe.run(simulation, 1);
 
-      Evidence loop =
-          probe.findUnboundedGrowth(simulation).orElseThrow().gravestAnomaly().evidence();
+      Evidence loop = probe.findUnboundedGrowth().orElseThrow().gravestAnomaly().evidence();
 
       assertThat(loop.messageIds())
           .flatMap(id -> probe.transcript.messages().get(id.intValue()).origin().stack())
           .anyMatch(line -> line.path().endsWith("limits.go"));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
+  void searchForProgramsSurvivesAStormInTheSimulator() throws IOException {
+    Part part = Parts.find().get("1").with(Map.of("glomers.part.node-count", "5"));
+    PartTester tester = LadderClimb.tester(new FindingFiles(Optional.empty()), Duration.ZERO);
+    try (EnginePool engines = GoNodes.engines("storm")) {
+      NodesUnderTest.Simulated nodes =
+          (unused, test) -> Simulation.of(test, new WasmPlatform(engines));
+
+      assertThat(tester.probe(nodes, List.of(part)).answered()).containsExactly(part);
     }
   }
 

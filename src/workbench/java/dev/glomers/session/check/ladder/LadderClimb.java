@@ -99,10 +99,8 @@ public final class LadderClimb {
   }
 
   private Optional<Outcome> findFailure() throws IOException {
-    Optional<Outcome> failure = runner.isSimulated() ? runner.findEarlyStorm() : Optional.empty();
-    if (failure.isEmpty()) {
-      failure = runSmallTests();
-    }
+    Optional<Outcome> storm = runner.isSimulated() ? runner.findEarlyStorm() : Optional.empty();
+    Optional<Outcome> failure = storm.isPresent() ? storm : runSmallTests();
     if (failure.isEmpty()) {
       failure = runOfficialTests();
     }

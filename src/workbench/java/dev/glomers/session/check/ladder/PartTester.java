@@ -37,8 +37,12 @@ public interface PartTester {
   private static TestRunner runnerOf(
       NodesUnderTest nodes, Part part, UnaryOperator<Simulation> adjustment) {
     if (nodes instanceof NodesUnderTest.Simulated simulated) {
+      // A storm must end the probe before the simulator gives up, and real processes take over.
       return (test, seed, trace) ->
-          adjustment.apply(simulated.simulation(part, test)).run(seed, trace);
+          adjustment
+              .apply(simulated.simulation(part, test))
+              .limitingEventsPerSecond(TrialRunner.STORM_LIMIT_FOR_MODULES)
+              .run(seed, trace);
     }
     return ((NodesUnderTest.Real) nodes).runner(adjustment, StderrFilter.NONE);
   }

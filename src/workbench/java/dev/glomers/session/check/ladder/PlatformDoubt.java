@@ -27,11 +27,9 @@ public enum PlatformDoubt {
   LASTING;
 
   static PlatformDoubt about(Outcome failure, TrialRunner runner) {
+    boolean wouldFloodMachine = StormProbe.endedInStorm(failure.run());
     // A native run would measure the machine as much as the node, so it cannot refute a figure.
-    // The native run of a storm would flood the machine.
-    if (!runner.simulatesRust()
-        || failure.isOnlyOverLimit()
-        || StormProbe.endedInStorm(failure.run())) {
+    if (!runner.simulatesRust() || failure.isOnlyOverLimit() || wouldFloodMachine) {
       return NONE;
     }
     return recursInCalmRuns(failure, runner) ? REFUTABLE : LASTING;

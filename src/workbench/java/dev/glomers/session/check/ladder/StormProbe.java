@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 final class StormProbe {
   private static final int LATENCY_MILLIS = 50;
 
-  /** Without jitter, a huge wave could end the run before any of its messages is recorded. */
+  /**
+   * Makes the nodes react at different times. If all computed a huge wave at once, the storm guard
+   * would end the run before any of them had sent its share.
+   */
   private static final int JITTER_MILLIS = 10;
 
   private static final double RATE = 10;
@@ -50,16 +53,17 @@ final class StormProbe {
   /** A message of this depth comes neither from a timer, nor is it the reply to such a message. */
   private static final int FORWARDED_DEPTH = 3;
 
-  /** A node reacts to a message within this time, even after a stall. */
+  /** A node reacts to a message within this time, even if the simulator stalls it. */
   private static final long REACTION_NANOS = TimeUnit.MILLISECONDS.toNanos(LATENCY_MILLIS / 2);
 
-  /** Stack traces are slow, and the shown messages come early. Later ones of a bean get none. */
+  /** Only the first messages of beans get source lines, because stack traces are slow. */
   private static final int DETAILED_MESSAGES = 5000;
 
   private static final int SHOWN_MESSAGES = 8;
 
   final OfficialTest test;
   final Transcript transcript = new Transcript();
+  private final Simulation simulation;
   private final RecordedRun recorded;
 
   private final Map<RecordedMessage, RecordedMessage> causes;
@@ -85,7 +89,7 @@ final class StormProbe {
             .rate(Math.min(RATE, original.rate()))
             .timeLimit(seconds)
             .build();
-    Simulation simulation =
+    simulation =
         stormy
             .testing(test)
             .withDetailsOnlyAt(time -> transcript.messages().size() < DETAILED_MESSAGES)
@@ -95,22 +99,22 @@ final class StormProbe {
     depths = new int[recorded.messages().size()];
     for (RecordedMessage message : recorded.messages()) {
       recorded.causeOf(message).ifPresent(known -> causes.put(message, known));
-      int depthOfCause = causes.containsKey(message) ? depthOf(causes.get(message)) : 0;
+      int depthOfCause = Optional.ofNullable(causes.get(message)).map(this::depthOf).orElse(0);
       depths[(int) message.id()] = message.isBetweenServers() ? depthOfCause + 1 : 0;
     }
   }
 
   /**
    * Ties each message to the request that had just reached its sender, because neither Rust nor a
-   * goroutine that works off a queue reports causes. Code that has ever sent a message without such
-   * a request runs on a timer, so none of its messages gets a cause.
+   * goroutine that works off a queue reports causes. If a message has ever been sent without such a
+   * request, a timer sends its type, and no message of that type gets a cause.
    */
   private static Map<RecordedMessage, RecordedMessage> guessCauses(List<RecordedMessage> messages) {
     Queue<RecordedMessage> arrivals = new PriorityQueue<>(RecordedMessage.BY_ARRIVAL);
     messages.stream().filter(message -> message.inReplyTo() == null).forEach(arrivals::add);
     Map<String, RecordedMessage> latestByReceiver = new HashMap<>();
     Map<RecordedMessage, RecordedMessage> guesses = new HashMap<>();
-    Set<String> timerCode = new HashSet<>();
+    Set<String> typesOfTimers = new HashSet<>();
     for (RecordedMessage message : messages) {
       while (!arrivals.isEmpty() && arrivals.element().arrivedBefore(message)) {
         latestByReceiver.put(arrivals.element().dest(), arrivals.remove());
@@ -119,16 +123,11 @@ final class StormProbe {
       if (latest != null && message.sentNanos() - latest.arrivedNanos() < REACTION_NANOS) {
         guesses.put(message, latest);
       } else if (message.isBetweenServers()) {
-        Collections.addAll(timerCode, sendingCodeOf(message), message.type());
+        typesOfTimers.add(message.type());
       }
     }
-    guesses.keySet().removeIf(message -> timerCode.contains(sendingCodeOf(message)));
+    guesses.keySet().removeIf(message -> typesOfTimers.contains(message.type()));
     return guesses;
-  }
-
-  /** The type alone stands for the code of a message without source lines. */
-  private static String sendingCodeOf(RecordedMessage message) {
-    return message.type() + (message.origin().stack().isEmpty() ? "" : message.origin().stack());
   }
 
   static boolean endedInStorm(Run run) {
@@ -144,7 +143,7 @@ final class StormProbe {
    * Returns this probe's run with the anomaly {@link CommonAnomalies#STORM}, if the traffic grows
    * without bound. Either the messages multiply, or more requests leave more loops behind.
    */
-  Optional<Run> findUnboundedGrowth(Simulation stormy) {
+  Optional<Run> findUnboundedGrowth() {
     Run run = recorded.run();
     String growth;
     if (endedInStorm(run)) {
@@ -160,7 +159,7 @@ final class StormProbe {
       if (few == 0) {
         return Optional.empty();
       }
-      StormProbe longer = new StormProbe(stormy, run.seed(), LONG_SECONDS);
+      StormProbe longer = new StormProbe(simulation, run.seed(), LONG_SECONDS);
       if (!endedInStorm(longer.recorded.run()) && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
         return Optional.empty();
       }
@@ -181,18 +180,12 @@ final class StormProbe {
         recorded.run().without(anomaly -> true).with(CommonAnomalies.BUSY_LOOP.toAnomaly(loop)));
   }
 
-  /**
-   * Returns the number of messages of at least some depth in one second near the end of the run.
-   * That second precedes the final operations, which would start further loops.
-   */
+  /** Returns the number of messages of at least some depth in the last second of the run. */
   private long countMessagesAtEnd(int minDepth) {
     List<RecordedMessage> messages = recorded.messages();
-    long recoveredNanos = (long) ((test.timeLimit() + test.get(TestOption.RECOVERY)) * 1e9);
-    long endNanos = Math.min(recoveredNanos, messages.get(messages.size() - 1).sentNanos());
-    long fromNanos = endNanos - TimeUnit.SECONDS.toNanos(1);
+    long fromNanos = messages.get(messages.size() - 1).sentNanos() - TimeUnit.SECONDS.toNanos(1);
     return messages.stream()
-        .filter(message -> message.sentNanos() > fromNanos && message.sentNanos() <= endNanos)
-        .filter(message -> depthOf(message) >= minDepth)
+        .filter(message -> message.sentNanos() > fromNanos && depthOf(message) >= minDepth)
         .count();
   }
 

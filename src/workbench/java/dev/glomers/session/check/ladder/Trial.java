@@ -35,10 +35,6 @@ record Trial(TrialKind kind, String description, OfficialTest test, long seed) {
     return test.nemesis().stream().anyMatch(id -> Fault.withId(id).orElseThrow().preemptsThreads());
   }
 
-  boolean hasPartitions() {
-    return test.nemesis().contains(Fault.PARTITION.id());
-  }
-
   /** Returns the number of operations that the clients make if the nodes keep up with them. */
   double plannedOperations() {
     return test.rate() * test.timeLimit();

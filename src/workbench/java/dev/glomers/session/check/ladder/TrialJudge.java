@@ -1,5 +1,6 @@
 package dev.glomers.session.check.ladder;
 
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -15,6 +16,7 @@ import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Decides which anomalies of a trial count, and whether the nodes deserve more time to recover. */
 final class TrialJudge {
@@ -83,7 +85,7 @@ final class TrialJudge {
    * They add up in a request that makes thousands of calls in a row, which faster pipes would let a
    * correct node answer in time.
    */
-  Optional<Trial> withoutPipeDelays(Trial trial, Run run, RequestWork work) {
+  Optional<Trial> withoutPipeDelays(Trial trial, Run run, Transcript transcript) {
     int ownJitter = ladder.lastOfficialTest().find(TestOption.JITTER).orElse(0);
     boolean hasPipeDelays =
         (ladder.isOfficial(trial) || trial.kind() == TrialKind.MORE_CLIENTS)
@@ -91,25 +93,31 @@ final class TrialJudge {
     if (!hasPipeDelays || !BusyMachine.couldCause(run)) {
       return Optional.empty();
     }
-    // With more clients, a reply can also be late because of the backoff that follows conflicts.
-    boolean mayBeBackoff = trial.kind() == TrialKind.MORE_CLIENTS && work.hasAnsweredAll();
-    return mayBeBackoff || timedOutAtWork(run, work)
+    // With more clients, a request can also time out in the backoff that follows its conflicts.
+    return trial.kind() == TrialKind.MORE_CLIENTS || hasTimeoutInHeavyTraffic(run, transcript)
         ? Optional.of(trial.withTest(trial.test().but().with(TestOption.JITTER, ownJitter).build()))
         : Optional.empty();
   }
 
-  /**
-   * Distinguishes slow nodes from nodes with a deadlock, which the delays have only revealed. A
-   * deadlock lasts until the final operations, when the load of the other clients has ended.
-   */
-  private static boolean timedOutAtWork(Run run, RequestWork work) {
-    List<Operation> timeouts =
-        run.history().orElseThrow().operations().stream()
+  /** The delays of pipes cannot explain a timeout during which the servers sent few messages. */
+  private static boolean hasTimeoutInHeavyTraffic(Run run, Transcript transcript) {
+    return !transcript.isComplete()
+        || run.history().orElseThrow().operations().stream()
             .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
-            .filter(operation -> !operation.isCrash() && !operation.wasRetried())
-            .toList();
-    return timeouts.stream().anyMatch(work::couldDelaysFill)
-        && timeouts.stream().filter(Operation::isFinal).allMatch(work::couldDelaysFill);
+            .anyMatch(operation -> couldDelaysFill(operation, transcript));
+  }
+
+  /** Returns whether the longest delays of the servers' messages add up to an operation's time. */
+  private static boolean couldDelaysFill(Operation operation, Transcript transcript) {
+    long startNanos = operation.invokedAtNanos();
+    long endNanos = operation.completedAtNanos();
+    long messageCount =
+        transcript.messages().stream()
+            .filter(message -> message.sentNanos() >= startNanos && message.sentNanos() <= endNanos)
+            .filter(RecordedMessage::isBetweenServers)
+            .count();
+    return TimeUnit.MILLISECONDS.toNanos(messageCount * OfficialRun.PIPE_JITTER_MILLIS)
+        >= endNanos - startNanos;
   }
 
   /** Only final operations set a deadline. A workload without any has just our own probes. */

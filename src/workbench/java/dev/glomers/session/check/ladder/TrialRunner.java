@@ -20,6 +20,7 @@ import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
@@ -48,6 +49,9 @@ final class TrialRunner implements AutoCloseable {
   /** Gives the messages of a bounded loop enough time that the virtual clock gets on. */
   private static final int JITTER_OF_LOOPS_MILLIS = 40;
 
+  /** In this time, a node can make about 200,000 calls in a row despite the delays of pipes. */
+  private static final double PATIENT_SECONDS = 180;
+
   /** A single message that circulates without latency exceeds this. */
   private static final int STORM_LIMIT_FOR_FIRST_SECOND = 4500;
 
@@ -55,7 +59,7 @@ final class TrialRunner implements AutoCloseable {
   private static final int STORM_LIMIT_FOR_SMALL_TESTS = 15_000;
 
   /** This is just below the simulator's own limit for a module, which names no line. */
-  private static final int STORM_LIMIT_FOR_MODULES = 90_000;
+  static final int STORM_LIMIT_FOR_MODULES = 90_000;
 
   /** Sending each value over all links between 25 nodes needs a third of this. */
   private static final int STORM_LIMIT_FOR_BEANS = 200_000;
@@ -210,19 +214,14 @@ final class TrialRunner implements AutoCloseable {
   private Outcome runSimulated(Trial trial, Trace listener, boolean mayEndEarly)
       throws IOException {
     Transcript transcript = new Transcript();
-    RequestWork work = new RequestWork();
-    Run run = simulate(trial, Trace.all(transcript, work, listener), mayEndEarly);
+    UnansweredRequests unanswered = new UnansweredRequests();
+    Run run = simulate(trial, Trace.all(transcript, unanswered, listener), mayEndEarly);
     if (StormProbe.endedInStorm(run)) {
       return judgeStorm(trial, listener);
     }
-    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, work);
-    if (undelayed.isPresent()) {
-      RequestWork ownWork = new RequestWork();
-      Outcome outcome = runSimulated(undelayed.get(), Trace.all(listener, ownWork), mayEndEarly);
-      // If no request has much to do, a request that never got its reply was stuck, and not slow.
-      if (work.hasAnsweredAll() || ownWork.hasLongRequest()) {
-        return outcome;
-      }
+    Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, transcript);
+    if (undelayed.isPresent() && !isStuck(trial, run, unanswered)) {
+      return runSimulated(undelayed.get(), listener, mayEndEarly);
     }
     if (run.endedEarlyAt().isPresent()) {
       // No command repeats an early end, but a lower time limit gives the same beginning.
@@ -244,8 +243,28 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /**
-   * Looks for endless forwarding before a trial pays for it. Without latency, such forwarding shows
-   * within the first few requests, whatever its fan-out.
+   * Distinguishes stuck requests from slow ones, among the types whose failures have made a run
+   * invalid. A slow request gets its reply if the same run has a much longer recovery.
+   */
+  private boolean isStuck(Trial trial, Run run, UnansweredRequests unanswered) {
+    List<String> failedTypes =
+        run.history().orElseThrow().operations().stream()
+            .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
+            .filter(operation -> operation.isFinal() || trial.test().share() > 0)
+            .map(Operation::failedRequestType)
+            .toList();
+    if (!unanswered.hasAnyOf(failedTypes)) {
+      return false;
+    }
+    OfficialTest patient = trial.test().but().with(TestOption.RECOVERY, PATIENT_SECONDS).build();
+    UnansweredRequests stillUnanswered = new UnansweredRequests();
+    simulate(trial.withTest(patient), stillUnanswered, /* mayEndEarly= */ false);
+    return stillUnanswered.hasAnyOf(failedTypes);
+  }
+
+  /**
+   * Looks for endless forwarding, which would make the trials slow. Without latency, such
+   * forwarding shows within the first few requests, whatever its fan-out.
    */
   Optional<Outcome> findEarlyStorm() {
     Trial trial = ladder.tiny();
@@ -256,9 +275,8 @@ final class TrialRunner implements AutoCloseable {
     if (!StormProbe.endedInStorm(firstSecond)) {
       return Optional.empty();
     }
-    Simulation stormy = simulationOf(trial.test());
-    StormProbe probe = StormProbe.run(stormy, trial.seed());
-    return probe.findUnboundedGrowth(stormy).map(run -> toOutcome(trial, probe, run));
+    StormProbe probe = StormProbe.run(simulationOf(trial.test()), trial.seed());
+    return probe.findUnboundedGrowth().map(run -> toOutcome(trial, probe, run));
   }
 
   private Outcome toOutcome(Trial trial, StormProbe probe, Run run) {
@@ -278,11 +296,9 @@ final class TrialRunner implements AutoCloseable {
    * @throws CannotSimulateException if the traffic is only too heavy for the simulator
    */
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
-    progress.discardPresentRun();
     if (busyLoop.isEmpty()) {
-      Simulation stormy = simulationOf(trial.test());
-      StormProbe probe = StormProbe.run(stormy, trial.seed());
-      Optional<Run> growth = probe.findUnboundedGrowth(stormy);
+      StormProbe probe = StormProbe.run(simulationOf(trial.test()), trial.seed());
+      Optional<Run> growth = probe.findUnboundedGrowth();
       if (growth.isPresent()) {
         return toOutcome(trial, probe, growth.get());
       }
