@@ -55,8 +55,8 @@ public final class VisualizerHtml {
   /**
    * Returns a visualizer that offers these parts and requests simulated runs from its server.
    *
-   * @param started the {@code part}, {@code name} and {@code address} of the user's program with
-   *     which the server was started, or an empty map if it was started with one of our solutions
+   * @param started the entries "part", "name" and "address" of the user's program with which the
+   *     server was started, or an empty map if it was started with one of our solutions
    */
   public static String forServer(List<Part> parts, Map<String, String> started) {
     Map<String, Object> sourceData = new TreeMap<>();
