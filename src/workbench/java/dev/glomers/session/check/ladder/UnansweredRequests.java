@@ -30,10 +30,15 @@ final class UnansweredRequests implements Trace {
     }
   }
 
-  /** The runtime of a bean sends no late reply, but logs the request that it would answer. */
+  /**
+   * A bean sends no late reply. Its {@link dev.glomers.runtime.ReplyDeadline} logs the request
+   * instead.
+   */
   @Override
   public void logged(long timeNanos, String node, String line) {
-    logOfWithheldReplies.append(line.contains("withheld a reply") ? line : "");
+    if (line.contains("withheld a reply")) {
+      logOfWithheldReplies.append(line);
+    }
   }
 
   /** A program's late reply can silence its node, after which no missing reply proves anything. */
@@ -42,8 +47,8 @@ final class UnansweredRequests implements Trace {
     wasNodeSilenced |= isRecording;
   }
 
-  /** Returns whether an unanswered request has one of some types. This parses all messages. */
-  boolean hasAnyOf(List<String> types) {
+  /** Returns whether no request is known to lack its reply. This parses all messages. */
+  boolean isEmpty() {
     Map<String, Message> open = new HashMap<>();
     for (Packet packet : packets) {
       if (Packet.isClient(packet.src())) {
@@ -53,6 +58,6 @@ final class UnansweredRequests implements Trace {
       }
     }
     open.values().removeIf(request -> logOfWithheldReplies.indexOf(request.excerpt()) >= 0);
-    return !wasNodeSilenced && open.values().stream().map(Message::type).anyMatch(types::contains);
+    return open.isEmpty() || wasNodeSilenced;
   }
 }
