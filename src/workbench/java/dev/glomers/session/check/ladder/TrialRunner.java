@@ -286,6 +286,7 @@ final class TrialRunner implements AutoCloseable {
    * @throws CannotSimulateException if the traffic is only too heavy for the simulator
    */
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
+    progress.discardPresentRun();
     if (busyLoop.isEmpty()) {
       StormProbe probe = StormProbe.run(simulationOf(trial.test()), trial.seed());
       Optional<Run> growth = probe.findUnboundedGrowth();
