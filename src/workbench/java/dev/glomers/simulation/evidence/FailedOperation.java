@@ -37,7 +37,7 @@ public sealed interface FailedOperation extends Evidence {
   record AfterRecovery(Operation operation) implements FailedOperation {
     @Override
     public String summary() {
-      return operation + ", although no fault affected it";
+      return operation + ", although no fault affected it at that time";
     }
   }
 
