@@ -79,20 +79,6 @@ class PartProgressTest {
     assertThat(progress.position().text()).startsWith("about 1:20 left");
   }
 
-  @Test
-  void discardedRunPredictsNothing() {
-    PartProgress progress = new PartProgress(/* isSimulated= */ true, () -> nowNanos);
-    Trial trial = Trial.small(Parts.find().get("3a").tests().get(0), 1);
-    simulate(trial, progress, /* seconds= */ 60);
-    assertThat(progress.position().text()).doesNotContain("left");
-    Simulation.of(Parts.find().get("3a"), trial.test()).run(1, progress.begin(trial));
-    advance(5);
-
-    progress.discardPresentRun();
-
-    assertThat(progress.position().text()).doesNotContain("left");
-  }
-
   /** Runs a trial with one fixed seed, so that all runs have the same number of messages. */
   private long simulate(Trial trial, PartProgress progress, int seconds) {
     Trace trace = progress.begin(trial);

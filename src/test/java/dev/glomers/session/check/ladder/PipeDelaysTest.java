@@ -19,6 +19,7 @@ import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -189,11 +190,11 @@ class PipeDelaysTest {
     String line = "{'src':'c1','dest':'n0','body':{'type':'echo','msg_id':1}}".replace('\'', '"');
     requests.phase(0, Trace.MAIN_PHASE);
     requests.sent(0, new Packet(0, "c1", "n0", line.getBytes(StandardCharsets.UTF_8), 0));
-    assertThat(requests.isEmpty()).isFalse();
+    assertThat(requests.hasAnyOf(List.of("echo"))).isTrue();
 
     requests.rejected(0, "n0", new Packet(-1, "n0", "c0", new byte[0], 0));
 
-    assertThat(requests.isEmpty()).isTrue();
+    assertThat(requests.hasAnyOf(List.of("echo"))).isFalse();
   }
 
   @Test

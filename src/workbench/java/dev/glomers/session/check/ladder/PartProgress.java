@@ -148,12 +148,6 @@ final class PartProgress {
     messagesOfEndedRuns = messageCount.get();
   }
 
-  /** Forgets the messages and the speed of a simulated run that predicts nothing about others. */
-  synchronized void discardPresentRun() {
-    messageCount.set(messagesOfEndedRuns);
-    afterWarmUp = null;
-  }
-
   synchronized Progress.Position position() {
     long nowNanos = nanoTime.getAsLong();
     double elapsed = (nowNanos - startNanos) / 1e9;

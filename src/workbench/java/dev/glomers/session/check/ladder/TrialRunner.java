@@ -20,6 +20,7 @@ import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
@@ -219,7 +220,7 @@ final class TrialRunner implements AutoCloseable {
       return judgeStorm(trial, listener);
     }
     Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, transcript);
-    if (undelayed.isPresent() && (unanswered.isEmpty() || !hasStuckRequest(trial))) {
+    if (undelayed.isPresent() && !isStuck(trial, run, unanswered)) {
       return runSimulated(undelayed.get(), listener, mayEndEarly);
     }
     if (run.endedEarlyAt().isPresent()) {
@@ -242,14 +243,23 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /**
-   * Distinguishes a stuck request from a slow one, which gets its reply if the same run has a much
-   * longer recovery.
+   * Distinguishes stuck requests from slow ones, among the types whose failures have made a run
+   * invalid. A slow request gets its reply if the same run has a much longer recovery.
    */
-  private boolean hasStuckRequest(Trial trial) {
+  private boolean isStuck(Trial trial, Run run, UnansweredRequests unanswered) {
+    List<String> failedTypes =
+        run.history().orElseThrow().operations().stream()
+            .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
+            .filter(operation -> operation.isFinal() || trial.test().share() > 0)
+            .map(Operation::failedRequestType)
+            .toList();
+    if (!unanswered.hasAnyOf(failedTypes)) {
+      return false;
+    }
     OfficialTest patient = trial.test().but().with(TestOption.RECOVERY, PATIENT_SECONDS).build();
     UnansweredRequests stillUnanswered = new UnansweredRequests();
     simulate(trial.withTest(patient), stillUnanswered, /* mayEndEarly= */ false);
-    return !stillUnanswered.isEmpty();
+    return stillUnanswered.hasAnyOf(failedTypes);
   }
 
   /**
@@ -286,7 +296,6 @@ final class TrialRunner implements AutoCloseable {
    * @throws CannotSimulateException if the traffic is only too heavy for the simulator
    */
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
-    progress.discardPresentRun();
     if (busyLoop.isEmpty()) {
       StormProbe probe = StormProbe.run(simulationOf(trial.test()), trial.seed());
       Optional<Run> growth = probe.findUnboundedGrowth();

@@ -30,15 +30,10 @@ final class UnansweredRequests implements Trace {
     }
   }
 
-  /**
-   * A bean sends no late reply. Its {@link dev.glomers.runtime.ReplyDeadline} logs the request
-   * instead.
-   */
+  /** A bean sends no late reply. Its {@code ReplyDeadline} logs the request instead. */
   @Override
   public void logged(long timeNanos, String node, String line) {
-    if (line.contains("withheld a reply")) {
-      logOfWithheldReplies.append(line);
-    }
+    logOfWithheldReplies.append(line.contains("withheld a reply") ? line : "");
   }
 
   /** A program's late reply can silence its node, after which no missing reply proves anything. */
@@ -47,8 +42,8 @@ final class UnansweredRequests implements Trace {
     wasNodeSilenced |= isRecording;
   }
 
-  /** Returns whether no request is known to lack its reply. This parses all messages. */
-  boolean isEmpty() {
+  /** Returns whether an unanswered request has one of some types. This parses all messages. */
+  boolean hasAnyOf(List<String> types) {
     Map<String, Message> open = new HashMap<>();
     for (Packet packet : packets) {
       if (Packet.isClient(packet.src())) {
@@ -58,6 +53,6 @@ final class UnansweredRequests implements Trace {
       }
     }
     open.values().removeIf(request -> logOfWithheldReplies.indexOf(request.excerpt()) >= 0);
-    return open.isEmpty() || wasNodeSilenced;
+    return !wasNodeSilenced && open.values().stream().map(Message::type).anyMatch(types::contains);
   }
 }
