@@ -27,7 +27,7 @@ final class Search {
    * @param maxIds the number of IDs that the nodes can issue within a few seconds
    */
   record Budget(long totalCost, long networkWork, long raceWork, int workPerNode, int maxIds) {
-    /** With this budget, the runs of one part take up to about 20 CPU seconds. */
+    /** With this budget, checking a textbook solution takes up to 17 CPU seconds on an EPYC. */
     static final Budget OF_BEANS = new Budget(2_250_000, 30_000, 0, 20, 200_000);
 
     /** A module needs many times as long for a message. */
