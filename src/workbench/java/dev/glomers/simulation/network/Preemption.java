@@ -1,10 +1,15 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.simulation.evidence.SourceLine;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * An interruption of a node's thread or goroutine, during which other threads of that node ran.
@@ -17,12 +22,29 @@ import java.util.function.ToIntFunction;
 public record Preemption(long timeNanos, String node, Origin origin, List<Long> overtakerIds) {
   private static final int MAX_SHOWN = 6;
 
-  /** Returns the last few preemptions that have the highest rank, unless that rank is 0. */
+  /**
+   * Returns a few of the preemptions that have the highest rank, unless that rank is 0. If there
+   * are too many, the last preemption at each source line is preferred, so that repeated lines do
+   * not crowd out the line of a race. Apart from that, later preemptions are preferred.
+   */
   public static List<Preemption> mostRelevant(
       List<Preemption> all, ToIntFunction<Preemption> rank) {
     int highest = Math.max(1, all.stream().mapToInt(rank).max().orElse(0));
     List<Preemption> best = all.stream().filter(each -> rank.applyAsInt(each) == highest).toList();
-    return best.subList(Math.max(0, best.size() - MAX_SHOWN), best.size());
+    Map<List<SourceLine>, Integer> lastIndexByStack = new HashMap<>();
+    for (int index = 0; index < best.size(); index++) {
+      lastIndexByStack.put(best.get(index).origin.stack(), index);
+    }
+    Comparator<Integer> byPreference =
+        Comparator.<Integer, Boolean>comparing(lastIndexByStack::containsValue)
+            .thenComparingInt(index -> index);
+    return IntStream.range(0, best.size())
+        .boxed()
+        .sorted(byPreference.reversed())
+        .limit(MAX_SHOWN)
+        .sorted()
+        .map(best::get)
+        .toList();
   }
 
   /**
