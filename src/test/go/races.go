@@ -3,6 +3,7 @@ package main
 import (
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 )
@@ -54,7 +55,9 @@ func escapingMap(n *Node) {
 	n.Handlers["generate"] = func(Body) Body {
 		mu.Lock()
 		defer mu.Unlock()
-		state["count"]++
+		// The key is a copy, as if it came from a request. Only then does the write of Go 1.21 call
+		// a function, at which the simulator can switch goroutines.
+		state[strings.Clone("count")]++
 		return Body{"id": []any{state["count"], state}}
 	}
 }

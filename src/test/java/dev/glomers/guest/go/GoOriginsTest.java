@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -204,9 +205,13 @@ class GoOriginsTest {
     List<String> observed = new ArrayList<>();
     try (EnginePool broadcast = GoNodes.engines("broadcast")) {
       Simulation simulation = Simulation.of(test, new WasmPlatform(broadcast));
-      simulation.withOrigins().run(1, new JsonLinesTrace(observed::add));
-      Run run = simulation.run(1, new JsonLinesTrace(plain::add));
-      assertThat(run.effects()).containsKey("preemption: preempted");
+      long seed =
+          LongStream.range(1, 20)
+              .filter(each -> simulation.run(each).effects().containsKey("preemption: preempted"))
+              .findFirst()
+              .orElseThrow();
+      simulation.withOrigins().run(seed, new JsonLinesTrace(observed::add));
+      simulation.run(seed, new JsonLinesTrace(plain::add));
     }
     assertThat(observed).anyMatch(line -> line.contains("killed")).isEqualTo(plain);
   }

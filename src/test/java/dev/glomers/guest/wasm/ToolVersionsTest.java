@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -82,19 +83,20 @@ class ToolVersionsTest {
     return Simulation.of(test, new WasmPlatform(engines)).recovering(Duration.ofSeconds(1));
   }
 
-  /** Returns the source lines at which the explanation of the first failure shows a switch. */
-  private static List<String> preemptedLinesOfFailure(Simulation simulation) {
-    Run failed =
-        LongStream.range(0, 10)
-            .mapToObj(simulation::run)
-            .filter(run -> !run.valid())
-            .findFirst()
-            .orElseThrow();
-    return Explainer.explain(simulation, failed.seed(), Figures.NONE).orElseThrow().rows().stream()
+  /**
+   * Searches the explanations of failed seeds for a switch at a line that contains some code. The
+   * seeds that expose a race differ between versions of Go.
+   */
+  private static Optional<String> findPreemptedLine(Simulation simulation, String code) {
+    return LongStream.range(0, 40)
+        .mapToObj(seed -> Explainer.explain(simulation, seed, Figures.NONE))
+        .flatMap(Optional::stream)
+        .flatMap(explanation -> explanation.rows().stream())
         .filter(row -> row.text().startsWith("n0 preempts "))
         .flatMap(row -> row.stack().stream().limit(1))
         .map(line -> SourceFiles.read(line).orElseThrow().strip())
-        .toList();
+        .filter(line -> line.contains(code))
+        .findFirst();
   }
 
   @ParameterizedTest(name = "Go {0}, Node.js {1}")
@@ -114,8 +116,9 @@ class ToolVersionsTest {
   @MethodSource("versions")
   void interleavingExposesARaceAtItsSourceLine(String go, String nodeJs) throws IOException {
     try (EnginePool engines = engines(go, nodeJs, "read-after-unlock")) {
-      assertThat(preemptedLinesOfFailure(simulation("unique-ids", "interleaving", engines)))
-          .contains("s.mu.Unlock()");
+      Simulation simulation = simulation("unique-ids", "interleaving", engines);
+
+      assertThat(findPreemptedLine(simulation, "s.mu.Unlock()")).isPresent();
     }
   }
 
@@ -123,8 +126,9 @@ class ToolVersionsTest {
   @MethodSource("versions")
   void preemptionExposesARaceAtItsSourceLine(String go, String nodeJs) throws IOException {
     try (EnginePool engines = engines(go, nodeJs, "unguarded-map")) {
-      assertThat(preemptedLinesOfFailure(simulation("broadcast", "preemption", engines)))
-          .anyMatch(line -> line.contains("] = "));
+      Simulation simulation = simulation("broadcast", "preemption", engines);
+
+      assertThat(findPreemptedLine(simulation, "] = ")).isPresent();
     }
   }
 }

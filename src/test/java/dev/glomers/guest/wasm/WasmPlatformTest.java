@@ -39,6 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WasmPlatformTest {
   private static final int SEEDS = 5;
 
+  /** The seeds that expose a race differ between versions of Go, so the tests try this many. */
+  private static final int SEEDS_FOR_RACES = 40;
+
   private static final OfficialTest ECHO = Tests.of("echo", 1, 10, 1, 0);
 
   private static final OfficialTest MANY_FAULTS =
@@ -87,6 +90,13 @@ class WasmPlatformTest {
   /** Returns a lazy stream, so that a search for one run stops at the first match. */
   private static Stream<Run> sweep(OfficialTest test, String behavior) throws IOException {
     return LongStream.range(0, SEEDS).mapToObj(simulation(test, shared(behavior))::run);
+  }
+
+  /** Returns a lazy stream of the runs whose anomalies mention a symptom. */
+  private static Stream<Run> failures(Simulation simulation, String symptom) {
+    return LongStream.range(0, SEEDS_FOR_RACES)
+        .mapToObj(simulation::run)
+        .filter(run -> run.anomalies().toString().contains(symptom));
   }
 
   /** Returns the lines that the nodes write to stderr in the runs of {@link #sweep}. */
@@ -183,9 +193,12 @@ class WasmPlatformTest {
 
   @Test
   void correctNodeWithstandsPartitionsAndPreemption() throws IOException {
-    Run run = simulation(broadcast("partition,preemption"), shared("broadcast")).run(1);
-    assertThat(run.anomalies()).isEmpty();
-    assertThat(run.effects()).containsKeys("partition: dropped", "preemption: preempted");
+    assertThat(sweep(broadcast("partition,preemption"), "broadcast"))
+        .allSatisfy(run -> assertThat(run.anomalies()).isEmpty())
+        .anySatisfy(
+            run ->
+                assertThat(run.effects())
+                    .containsKeys("partition: dropped", "preemption: preempted"));
   }
 
   @Test
@@ -266,16 +279,19 @@ class WasmPlatformTest {
   void interleavingExposesARaceOfTwoClientsRepeatably(String behavior, String symptom)
       throws IOException {
     Simulation simulation = simulation(INTERLEAVED_IDS, shared(behavior));
-    Run run = simulation.run(1);
-    assertThat(run.anomalies().toString()).contains(symptom);
-    assertThat(simulation.run(1).anomalies()).hasToString(run.anomalies().toString());
+    Run failed = failures(simulation, symptom).findFirst().orElseThrow();
+    assertThat(simulation.run(failed.seed()).anomalies())
+        .hasToString(failed.anomalies().toString());
   }
 
   @Test
-  void raceIsExplainedByThePreemptionAfterTheUnlock() throws IOException {
+  void threeOfFourExplanationsOfARaceShowThePreemptionAfterTheUnlock() throws IOException {
     Simulation simulation = simulation(INTERLEAVED_IDS, shared("read-after-unlock"));
 
-    assertThat(preemptedLines(simulation, 1)).contains("s.mu.Unlock()");
+    assertThat(failures(simulation, "duplicate").limit(8))
+        .map(failed -> preemptedLines(simulation, failed.seed()))
+        .filteredOn(lines -> lines.contains("s.mu.Unlock()"))
+        .hasSizeGreaterThanOrEqualTo(6);
   }
 
   private static List<String> preemptedLines(Simulation simulation, long seed) {
@@ -297,14 +313,14 @@ class WasmPlatformTest {
   @Test
   void preemptionExposesAnUnguardedMapRepeatably() throws IOException {
     Simulation simulation = simulation(PREEMPTED_BROADCASTS, shared("unguarded-map"));
-    Run failed =
-        sweep(PREEMPTED_BROADCASTS, "unguarded-map")
-            .filter(run -> !run.valid())
-            .findFirst()
-            .orElseThrow();
-    assertThat(failed.anomalies().toString()).contains("concurrent map");
+    Run failed = failures(simulation, "concurrent map").findFirst().orElseThrow();
     assertThat(simulation.run(failed.seed()).anomalies()).isEqualTo(failed.anomalies());
-    assertThat(preemptedLines(simulation, failed.seed())).anyMatch(line -> line.contains("] = "));
+
+    // A reader of the map can be the preempted goroutine too, so only some failures show the write.
+    Stream<String> lines =
+        failures(simulation, "concurrent map")
+            .flatMap(run -> preemptedLines(simulation, run.seed()).stream());
+    assertThat(lines.filter(line -> line.contains("] = ")).findFirst()).isPresent();
   }
 
   @Test
