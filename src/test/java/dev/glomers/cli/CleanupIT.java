@@ -24,7 +24,7 @@ class CleanupIT {
   void terminatedCheckEndsItsBuildOrItsNodesWithTheirOrphans(String settings) throws Exception {
     NamedPipe pipe = NamedPipe.createIn(outside);
     Path script = project.resolve("hang.sh");
-    Files.writeString(script, "#!/bin/sh\n(" + pipe.holderCommand() + " &)\nsleep 40\n");
+    Files.writeString(script, "#!/bin/sh\n(" + pipe.holderScript() + " &)\nsleep 40\n");
     assertThat(script.toFile().setExecutable(true)).isTrue();
     Files.writeString(project.resolve("glomers.properties"), settings);
     Path output = outside.resolve("output");

@@ -34,7 +34,7 @@ class BuildToolTest {
   @Test
   void interruptKillsAHungToolAndItsChild(@TempDir Path directory) throws Exception {
     NamedPipe pipe = NamedPipe.createIn(directory);
-    ProcessBuilder hung = shell(pipe.holderCommand() + "; true");
+    ProcessBuilder hung = shell(pipe.holderScript() + "; true");
     FutureTask<BuildTool.Result> build = new FutureTask<>(() -> BuildTool.run(hung, ""));
     Thread thread = Tasks.newDaemon("build", build);
     thread.start();

@@ -32,7 +32,7 @@ class CleanupScopeTest {
   @Test
   void closingKillsTheChildOfAProcessThatHasExited() throws Exception {
     NamedPipe pipe = NamedPipe.createIn(directory);
-    scope.start(shell(pipe.holderCommand() + " &")).waitFor();
+    scope.start(shell(pipe.holderScript() + " &")).waitFor();
 
     try (InputStream fromOrphan = pipe.open()) {
       scope.close();
@@ -81,10 +81,12 @@ class CleanupScopeTest {
 
   @Test
   @EnabledIf("hasPs")
-  void psFindsTheMarkOnASystemWithoutProc() throws IOException {
+  void psFindsTheMarkOnASystemWithoutProc() throws Exception {
+    NamedPipe pipe = NamedPipe.createIn(directory);
     ProcessMark mark = ProcessMark.random();
-    Process marked = mark.start(new ProcessBuilder("cat"));
+    Process marked = mark.start(new ProcessBuilder(pipe.holderCommand()));
     try {
+      pipe.open().close(); // The holder now runs.
       assertThat(mark.selectWithPs(List.of(ProcessHandle.current(), marked.toHandle())))
           .containsExactly(marked.toHandle());
     } finally {

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * longer our descendant, but it has inherited the variable. A process group would serve too, but
  * Java cannot create one, and macOS has no {@code setsid} command.
  *
+ * <p>On macOS, System Integrity Protection hides the environment of Apple's own programs, such as
+ * those in {@code /bin}. An orphan that runs such a program is therefore not found.
+ *
  * @param variable a unique name, so that a process can have the marks of nested scopes
  */
 record ProcessMark(String variable) {
