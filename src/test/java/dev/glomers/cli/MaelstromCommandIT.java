@@ -134,8 +134,22 @@ class MaelstromCommandIT {
   void runWithoutResultsPrintsTheEndOfMaelstromsOutput() throws Exception {
     Result result = glomers("maelstrom", "1");
     assertThat(result.out()).contains("no result");
-    assertThat(result.err()).contains("last line of the output");
+    assertThat(result.err()).contains("last line of the output").doesNotContain("JDK");
     assertThat(result.status()).isEqualTo(2);
+  }
+
+  @Test
+  @Tag("long")
+  void missedInitGetsAdviceOnlyForOurJvmNodes() throws Exception {
+    String cause = "Expected node n5 to respond to an init message, but node did not respond.";
+    Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho " + cause + "\nexit 255\n");
+
+    String ofOurNodes = glomers("maelstrom", "1").err();
+    assertThat(ofOurNodes).contains(cause);
+    assertThat(ofOurNodes.contains("JDK 25")).isEqualTo(!Shell.isNative());
+    assertThat(glomers("maelstrom", "1", "--", "--bin", "mine").err())
+        .contains(cause)
+        .doesNotContain("JDK 25");
   }
 
   @Test

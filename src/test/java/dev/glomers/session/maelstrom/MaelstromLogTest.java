@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import java.nio.file.Path;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
 class MaelstromLogTest {
@@ -35,5 +36,37 @@ class MaelstromLogTest {
     assertThat(log.runDirectory()).isEmpty();
     assertThat(log.partitions()).isZero();
     assertThat(log.phase()).isEqualTo(Phase.RUNNING);
+  }
+
+  @Test
+  void crashIsExplainedOnceAndWithoutStackFrames() {
+    String exception =
+        """
+        clojure.lang.ExceptionInfo: Expected node n5 to respond to an init message
+        \tat slingshot.support$stack_trace.invoke(support.clj:201)
+        \tat java.base/java.lang.Thread.run(Thread.java:840)
+        Caused by: clojure.lang.ExceptionInfo: Client read timeout
+        \tat clojure.lang.AFn.run(AFn.java:22) ~[maelstrom.jar:na]
+        \t... 27 common frames omitted
+        """;
+    log.add("INFO [jepsen node n0] maelstrom.db: Tearing down n0");
+    log.add("WARN [jepsen test runner] jepsen.core: Test crashed!");
+    exception.lines().forEach(log::add);
+    log.add("ERROR [main] jepsen.cli: Oh jeez, I'm sorry, Jepsen broke. Here's why:");
+    exception.lines().forEach(log::add);
+
+    assertThat(log.lastLines())
+        .containsExactly(
+            "clojure.lang.ExceptionInfo: Expected node n5 to respond to an init message",
+            "Caused by: clojure.lang.ExceptionInfo: Client read timeout");
+  }
+
+  @Test
+  void longOutputOfACrashedNodeDoesNotDisplaceTheCause() {
+    log.add("WARN [jepsen test runner] jepsen.core: Test crashed!");
+    log.add("clojure.lang.ExceptionInfo: Node n0 crashed with exit status 1.");
+    Collections.nCopies(32, "a line of the node").forEach(log::add);
+
+    assertThat(log.lastLines()).first().asString().contains("n0 crashed");
   }
 }

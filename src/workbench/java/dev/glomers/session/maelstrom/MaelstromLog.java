@@ -18,8 +18,15 @@ import org.jspecify.annotations.Nullable;
  * every tester that shares the store moves the link.
  */
 final class MaelstromLog {
-  /** The number of final lines that are kept to explain a test that ends without results. */
+  /** The number of final lines that explain a test that has neither results nor a crash report. */
   private static final int MAX_LAST_LINES = 12;
+
+  /** Matches the two lines after which Maelstrom reports the exception that has ended a test. */
+  private static final Pattern CRASH_HEADING =
+      Pattern.compile("(Test crashed!|Jepsen broke\\. Here's why:)$");
+
+  private static final Pattern STACK_FRAME =
+      Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
 
   /**
    * Matches the line that reports the results file, and captures the workload and the time in its
@@ -50,6 +57,7 @@ final class MaelstromLog {
   }
 
   private final Queue<String> lastLines = new ArrayDeque<>();
+  private boolean hasCrashed;
   private Phase phase = Phase.STARTING;
   private int partitions;
   private @Nullable Path runDirectory;
@@ -58,10 +66,7 @@ final class MaelstromLog {
 
   /** Takes note of the next line of the output. */
   synchronized void add(String line) {
-    if (lastLines.size() == MAX_LAST_LINES) {
-      lastLines.remove();
-    }
-    lastLines.add(line);
+    addToLastLines(line);
     for (Phase next : Phase.values()) {
       if (line.endsWith(next.logLineSuffix)) {
         enter(next);
@@ -76,6 +81,18 @@ final class MaelstromLog {
     Matcher results = WROTE_RESULTS.matcher(line);
     if (results.find()) {
       runDirectory = Path.of("store", results.group(1));
+    }
+  }
+
+  private void addToLastLines(String line) {
+    if (CRASH_HEADING.matcher(line).find()) {
+      hasCrashed = true;
+      lastLines.clear();
+    } else if (!STACK_FRAME.matcher(line).matches()) {
+      lastLines.add(line);
+    }
+    if (!hasCrashed && lastLines.size() > MAX_LAST_LINES) {
+      lastLines.remove();
     }
   }
 
@@ -104,6 +121,7 @@ final class MaelstromLog {
     return Optional.ofNullable(runDirectory);
   }
 
+  /** Returns the report of a crash, or else the end of the output. Neither has stack frames. */
   synchronized List<String> lastLines() {
     return List.copyOf(lastLines);
   }

@@ -54,7 +54,7 @@ final class MaelstromRun {
     return Optional.of(MaelstromResults.read(directory.get().toAbsolutePath(), log.partitions()));
   }
 
-  /** Returns the last lines that Maelstrom logged before it exited. */
+  /** Returns the lines that say why Maelstrom has written no results. */
   List<String> lastLines() {
     return log.lastLines();
   }

@@ -15,6 +15,7 @@ import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.installation.Packaging;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.ShellWords;
 import dev.glomers.sweep.ResultRow;
@@ -140,7 +141,7 @@ public final class MaelstromSession {
       Optional<MaelstromResults> results = run.readResults();
       if (results.isEmpty()) {
         run.lastLines().forEach(line -> Layout.current().item(line).forEach(System.err::println));
-        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", List.of());
+        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", adviceAfter(run));
       }
       boolean inconclusive =
           partitioned && results.get().valid() && !results.get().partitionsHadEffect();
@@ -149,6 +150,19 @@ public final class MaelstromSession {
       }
       Notice.print("the partitions had no effect, so the test runs again");
     }
+  }
+
+  /** Returns what helps if our JVM nodes have missed Maelstrom's deadline for {@code init}. */
+  private List<String> adviceAfter(MaelstromRun run) {
+    boolean missedInit =
+        run.lastLines().stream().anyMatch(line -> line.contains("to respond to an init message"));
+    if (!missedInit || !runsOurLauncher() || Packaging.isNative()) {
+      return List.of();
+    }
+    return List.of(
+        "Maelstrom waits only 10 s for init, and many JVMs can need longer to start on a slow or"
+            + " busy machine. Run the test again, use JDK 25 or later, or build the native"
+            + " executable with ./mvnw package -Dnative -Dquickly.");
   }
 
   private static void printCommand(List<String> arguments) {
