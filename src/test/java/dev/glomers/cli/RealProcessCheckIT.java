@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires(Tool.PYTHON)
 class RealProcessCheckIT {
   /** A broadcast node that sends each new value once. Its placeholders add behaviors. */
+  @SuppressWarnings("InlineFormatString") // The program is too long to stand inside a method.
   private static final String NODE =
       """
       #!/usr/bin/env python3

@@ -205,9 +205,10 @@ class RefuterTest {
 
         (1) Between the txn and the read, the network dropped %s to n1 that
             contained 1 with key 0. None was sent after 1.000 s.
-        """;
+        """
+            .formatted(amount);
 
-    assertThat(refute(output.formatted(amount), events).isEmpty()).isEqualTo(isTrue);
+    assertThat(refute(output, events).isEmpty()).isEqualTo(isTrue);
   }
 
   @Test

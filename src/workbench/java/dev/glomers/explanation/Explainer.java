@@ -201,7 +201,7 @@ public final class Explainer {
     }
     List<SourceLine> lines = new ArrayList<>(violation.sourceLines());
     lines.addAll(focus.run().transcript().stackOfRejectedOutput(violation.node()));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /**
@@ -236,7 +236,7 @@ public final class Explainer {
     rows.forEach(row -> lines.addAll(row.stack()));
     return lines.stream()
         .distinct()
-        .sorted(Comparator.comparing(SourceLine::path).thenComparing(SourceLine::number))
+        .sorted(Comparator.comparing(SourceLine::path).thenComparingInt(SourceLine::number))
         .map(line -> new CitedLine(line, ""))
         .toList();
   }

@@ -217,7 +217,7 @@ final class Waits {
         .filter(received -> lastSent.filter(received::arrivedBefore).isEmpty())
         .filter(received -> !received.isFromClient() || received.operation().isPresent())
         .ifPresent(messages::add);
-    return messages;
+    return List.copyOf(messages);
   }
 
   /**

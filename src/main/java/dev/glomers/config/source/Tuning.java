@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
@@ -89,10 +90,7 @@ public final class Tuning {
 
   /** Returns the names that a profile's file lists in {@code tuned-properties}. */
   public static List<String> listedIn(ConfigSource profileFile) {
-    String list = profileFile.getValue(LIST);
-    if (list == null) {
-      return List.of();
-    }
+    String list = Objects.requireNonNullElse(profileFile.getValue(LIST), "");
     List<String> names = new ArrayList<>(List.of(list.replace(" ", "").split(",")));
     names.remove("");
     return names;

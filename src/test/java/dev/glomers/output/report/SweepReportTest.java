@@ -101,9 +101,9 @@ class SweepReportTest {
         """
         {"test":"3d-broadcast","seed":%d,"official":true,"operations":1,"server_messages":%d,
          "anomalies":[%s],"replay":""}
-        """;
-    return SweepLine.parse(line.formatted(seed, messagesPerOperation, anomalies))
-        .toRun("broadcast");
+        """
+            .formatted(seed, messagesPerOperation, anomalies);
+    return SweepLine.parse(line).toRun("broadcast");
   }
 
   private static String report(Sweep sweep) {

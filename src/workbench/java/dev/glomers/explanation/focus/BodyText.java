@@ -188,7 +188,8 @@ public final class BodyText {
     List<Integer> indexes = IntStream.range(0, container.elements().size()).boxed().toList();
     int best =
         Collections.max(
-            indexes, Comparator.comparing((Integer i) -> rank(container, i)).thenComparing(i -> i));
+            indexes,
+            Comparator.comparingInt((Integer i) -> rank(container, i)).thenComparingInt(i -> i));
     int bestRank = rank(container, best);
     long value = subject.value().orElse(Long.MAX_VALUE);
     if (container.isObject()) {

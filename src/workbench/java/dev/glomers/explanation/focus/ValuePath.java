@@ -230,6 +230,6 @@ public final class ValuePath {
               .filter(earlier -> earlier.dest().equals(later.src()) && earlier.arrivedBefore(later))
               .findFirst();
     }
-    return hops;
+    return List.copyOf(hops);
   }
 }

@@ -108,7 +108,7 @@ public final class JvmProgram {
           files
               // On some volumes, macOS keeps a hidden file such as ._Node.class beside each file.
               .filter(file -> String.valueOf(file.getFileName()).matches("[^.].*[.]class"))
-              .sorted(Comparator.comparing(file -> file.toString().length()))
+              .sorted(Comparator.comparingInt(file -> file.toString().length()))
               .forEach(classFiles::add);
         }
       }

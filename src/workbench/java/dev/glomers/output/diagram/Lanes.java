@@ -75,7 +75,7 @@ final class Lanes {
         .distinct()
         .sorted(
             Comparator.comparing(Role::of)
-                .thenComparing(String::length)
+                .thenComparingInt(String::length)
                 .thenComparing(Comparator.naturalOrder()))
         .toList();
   }

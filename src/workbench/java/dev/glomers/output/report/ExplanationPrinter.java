@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 /** Lays out an {@link Explanation} as lines for the terminal, without any styles. */
 public final class ExplanationPrinter {
-  private static final String TIME_FORMAT = "%6.3f s  ";
   private static final String DETAIL_INDENT = "    ";
 
   private final Layout layout;
@@ -61,7 +60,7 @@ public final class ExplanationPrinter {
     List<String> lines = new ArrayList<>();
     String previousTime = "";
     for (Row row : rows) {
-      String time = TIME_FORMAT.formatted(row.timeNanos() / 1e9);
+      String time = "%6.3f s  ".formatted(row.timeNanos() / 1e9);
       String prefix = time.equals(previousTime) ? " ".repeat(time.length()) : time;
       previousTime = time;
       if (row instanceof Row.Message message) {

@@ -23,6 +23,7 @@ final class MessageCounter implements Trace {
   private byte[] previousLine = {};
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // Only a duplicate has the very same array.
   public void sent(long timeNanos, Packet packet) {
     int id = Math.toIntExact(packet.id());
     betweenServers.set(id, !packet.involvesClient());

@@ -35,7 +35,7 @@ public final class CommandLayout {
     }
     List<String> lines = new ArrayList<>(List.of(INDENT + label));
     lines.addAll(wrap(INDENT + INDENT, command, layout));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the lines of a command. The lines after the first are indented further. */

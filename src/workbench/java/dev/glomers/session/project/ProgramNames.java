@@ -97,10 +97,10 @@ public record ProgramNames(Path root) {
       List<Lesson> lessons, List<UserProgram> programs, Predicate<UserProgram> isPrevious) {
     // A script beside a Go or Rust program is usually a tool, and a longer name a variant.
     Comparator<UserProgram> bestFirst =
-        Comparator.comparing((UserProgram program) -> -bestScore(program, lessons))
+        Comparator.comparingInt((UserProgram program) -> -bestScore(program, lessons))
             .thenComparing(program -> !program.isSource())
             .thenComparing(program -> namesAnyChallenge(program) || !isPrevious.test(program))
-            .thenComparing(program -> wordsOf(nameOf(program)).size())
+            .thenComparingInt(program -> wordsOf(nameOf(program)).size())
             .thenComparing(program -> !isPrevious.test(program));
     Map<String, UserProgram> assigned = new TreeMap<>();
     for (UserProgram program : programs.stream().sorted(bestFirst).toList()) {

@@ -99,8 +99,9 @@ public final class Inspection {
     for (AnnotatedMethod method : code.annotatedMethods()) {
       if (method.annotation().matches(".*[.]Scheduled([$]Schedules)?")) {
         String description =
-            "%s() has @Scheduled, but the simulator never calls it; use Scheduler.every";
-        codeCaveats.add(new Caveat(description.formatted(method.name())));
+            "%s() has @Scheduled, but the simulator never calls it; use Scheduler.every"
+                .formatted(method.name());
+        codeCaveats.add(new Caveat(description));
       }
     }
   }
@@ -140,9 +141,10 @@ public final class Inspection {
       boolean withholdsVerdict = staticFields == StaticFields.SHARED;
       for (StaticField field : statefulFields) {
         String description =
-            "all simulated nodes share the static field %s, although each process has its own;"
-                + " keep state in an instance field";
-        caveats.add(new Caveat(description.formatted(field), withholdsVerdict));
+            ("all simulated nodes share the static field %s, although each process has its own;"
+                    + " keep state in an instance field")
+                .formatted(field);
+        caveats.add(new Caveat(description, withholdsVerdict));
       }
     }
     return caveats;

@@ -49,6 +49,7 @@ public interface Trace {
   }
 
   /** Returns an instance of a subinterface that forwards each event to all given traces. */
+  @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
   static <T extends Trace> T all(Class<T> type, T[] traces) {
     InvocationHandler forwarder =
         (proxy, method, arguments) -> {

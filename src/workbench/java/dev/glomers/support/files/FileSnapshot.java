@@ -67,7 +67,7 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
               return FileVisitResult.CONTINUE;
             }
 
-            /** An editor may replace a file during the scan, and a link may lead nowhere. */
+            // An editor may replace a file during the scan, and a link may lead nowhere.
             @Override
             public FileVisitResult visitFileFailed(Path path, IOException unused) {
               return FileVisitResult.CONTINUE;

@@ -15,7 +15,7 @@ final class SetEvidence {
   private SetEvidence() {}
 
   /** Evidence about one element of the set. */
-  private interface OfElement extends Evidence {
+  interface OfElement extends Evidence {
     int element();
 
     @Override

@@ -185,7 +185,7 @@ final class ScriptedProcesses implements NodesUnderTest.Real {
     private CompletionStage<ReadOk> read(int nodeIndex) {
       List<Integer> listed = new ArrayList<>(values);
       if (nodeIndex == 0 && behavior.losesValue() && !listed.isEmpty()) {
-        listed.remove(0);
+        listed.remove(/* index */ 0);
       }
       if (phases.hasRecovered) {
         if (nodeIndex == 1 && behavior.isLate()) {

@@ -76,7 +76,7 @@ public final class DebugInfo {
       }
     }
     table.lineAt(address).ifPresent(line -> lines.add(0, line));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** The linker gives the code that it has removed an address beyond the end of any module. */

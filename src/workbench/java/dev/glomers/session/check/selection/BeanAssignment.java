@@ -126,6 +126,6 @@ final class BeanAssignment implements Assignment {
         }
       }
     }
-    return unused;
+    return Set.copyOf(unused);
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -65,7 +66,7 @@ final class FileHashCache {
       entries.putAll(newEntries);
       store.putFileHashes(entries);
     }
-    return hashes;
+    return Collections.unmodifiableMap(hashes);
   }
 
   /** Returns the stamp of a file, unless the file is so new that a write might keep that stamp. */

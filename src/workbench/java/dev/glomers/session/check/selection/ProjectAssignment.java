@@ -136,7 +136,7 @@ final class ProjectAssignment implements Assignment {
     others.forEach(other -> lines.addAll(commandThatTries(other, part)));
     lines.add("To keep it, add its line to the end of %s:".formatted(ProjectFile.NAME));
     others.forEach(other -> lines.add("  " + project.lineThatSelects(number, other)));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** A program for several challenges loses a part whose probe fails, perhaps because of a bug. */

@@ -54,6 +54,7 @@ record CircularDependencies(Map<Bean, Recipe> recipes, Resolver resolver) {
   }
 
   /** Returns whether a path leads to the target, with only beans that satisfy {@code via} on it. */
+  @SuppressWarnings("ReferenceEquality") // Beans are compared by identity.
   private boolean reaches(Bean from, Bean target, Predicate<Bean> via, Set<Bean> visited) {
     if (from == target) {
       return true;

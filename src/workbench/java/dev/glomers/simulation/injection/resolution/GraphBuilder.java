@@ -99,6 +99,7 @@ public final class GraphBuilder {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // Beans are compared by identity.
   private void validate(Bean bean) {
     List<Observer> ownObservers =
         catalog.observers().stream().filter(each -> each.bean() == bean).toList();
