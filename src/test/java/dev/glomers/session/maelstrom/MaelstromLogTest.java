@@ -63,7 +63,7 @@ class MaelstromLogTest {
 
   @Test
   void longOutputOfACrashedNodeDoesNotDisplaceTheCause() {
-    log.add("WARN [jepsen test runner] jepsen.core: Test crashed!");
+    log.add("ERROR [main] jepsen.cli: Oh jeez, I'm sorry, Jepsen broke. Here's why:");
     log.add("clojure.lang.ExceptionInfo: Node n0 crashed with exit status 1.");
     Collections.nCopies(32, "a line of the node").forEach(log::add);
 

@@ -21,10 +21,6 @@ final class MaelstromLog {
   /** The number of final lines that explain a test that has neither results nor a crash report. */
   private static final int MAX_LAST_LINES = 12;
 
-  /** Matches the two lines after which Maelstrom reports the exception that has ended a test. */
-  private static final Pattern CRASH_HEADING =
-      Pattern.compile("(Test crashed!|Jepsen broke\\. Here's why:)$");
-
   private static final Pattern STACK_FRAME =
       Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
 
@@ -41,7 +37,8 @@ final class MaelstromLog {
     STARTING("Running test:"),
     RUNNING("Relative time begins now"),
     RECOVERING("Waiting for recovery..."),
-    ANALYZING("Run complete, writing");
+    ANALYZING("Run complete, writing"),
+    CRASHED("Jepsen broke. Here's why:");
 
     /** The end of the line that Maelstrom logs when this phase begins. */
     private final String logLineSuffix;
@@ -57,7 +54,6 @@ final class MaelstromLog {
   }
 
   private final Queue<String> lastLines = new ArrayDeque<>();
-  private boolean hasCrashed;
   private Phase phase = Phase.STARTING;
   private int partitions;
   private @Nullable Path runDirectory;
@@ -66,7 +62,12 @@ final class MaelstromLog {
 
   /** Takes note of the next line of the output. */
   synchronized void add(String line) {
-    addToLastLines(line);
+    if (!STACK_FRAME.matcher(line).matches()) {
+      lastLines.add(line);
+    }
+    if (lastLines.size() > MAX_LAST_LINES && phase != Phase.CRASHED) {
+      lastLines.remove();
+    }
     for (Phase next : Phase.values()) {
       if (line.endsWith(next.logLineSuffix)) {
         enter(next);
@@ -84,24 +85,14 @@ final class MaelstromLog {
     }
   }
 
-  private void addToLastLines(String line) {
-    if (CRASH_HEADING.matcher(line).find()) {
-      hasCrashed = true;
-      lastLines.clear();
-    } else if (!STACK_FRAME.matcher(line).matches()) {
-      lastLines.add(line);
-    }
-    if (!hasCrashed && lastLines.size() > MAX_LAST_LINES) {
-      lastLines.remove();
-    }
-  }
-
   private void enter(Phase next) {
     phase = next;
     if (next == Phase.STARTING) {
       // With --test-count, this test may crash after an earlier test has written valid results.
       partitions = 0;
       runDirectory = null;
+    } else if (next == Phase.CRASHED) {
+      lastLines.clear(); // The report that follows is complete by itself.
     }
   }
 

@@ -154,15 +154,13 @@ public final class MaelstromSession {
 
   /** Returns what helps if our JVM nodes have missed Maelstrom's deadline for {@code init}. */
   private List<String> adviceAfter(MaelstromRun run) {
-    boolean missedInit =
-        run.lastLines().stream().anyMatch(line -> line.contains("to respond to an init message"));
+    boolean missedInit = String.join("\n", run.lastLines()).contains("respond to an init message");
     if (!missedInit || !runsOurLauncher() || Packaging.isNative()) {
       return List.of();
     }
     return List.of(
-        "Maelstrom waits only 10 s for init, and many JVMs can need longer to start on a slow or"
-            + " busy machine. Run the test again, use JDK 25 or later, or build the native"
-            + " executable with ./mvnw package -Dnative -Dquickly.");
+        "on a slow or busy machine, JVMs can miss Maelstrom's 10 s for init. Run the test again, use JDK 25"
+            + " or later, or build the native executable: ./mvnw package -Dnative -Dquickly");
   }
 
   private static void printCommand(List<String> arguments) {

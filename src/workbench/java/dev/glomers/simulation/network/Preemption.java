@@ -1,10 +1,7 @@
 package dev.glomers.simulation.network;
 
-import dev.glomers.simulation.evidence.SourceLine;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
@@ -31,17 +28,13 @@ public record Preemption(long timeNanos, String node, Origin origin, List<Long> 
       List<Preemption> all, ToIntFunction<Preemption> rank) {
     int highest = Math.max(1, all.stream().mapToInt(rank).max().orElse(0));
     List<Preemption> best = all.stream().filter(each -> rank.applyAsInt(each) == highest).toList();
-    Map<List<SourceLine>, Integer> lastIndexByStack = new HashMap<>();
-    for (int index = 0; index < best.size(); index++) {
-      lastIndexByStack.put(best.get(index).origin.stack(), index);
-    }
-    Comparator<Integer> byPreference =
-        Comparator.<Integer, Boolean>comparing(lastIndexByStack::containsValue)
-            .thenComparingInt(index -> index);
+    List<?> stacks = best.stream().map(each -> each.origin.stack()).toList();
+    // The stable sort puts the preemptions first whose lines recur later, so they are skipped
+    // first.
     return IntStream.range(0, best.size())
         .boxed()
-        .sorted(byPreference.reversed())
-        .limit(MAX_SHOWN)
+        .sorted(Comparator.comparing(index -> stacks.lastIndexOf(stacks.get(index)) == index))
+        .skip(Math.max(0, best.size() - MAX_SHOWN))
         .sorted()
         .map(best::get)
         .toList();
