@@ -159,8 +159,7 @@ public final class MaelstromSession {
       return List.of();
     }
     return List.of(
-        "on a slow or busy machine, JVMs can miss Maelstrom's 10 s for init. Run the test again, use JDK 25"
-            + " or later, or build the native executable: ./mvnw package -Dnative -Dquickly");
+        "on a slow or busy machine, JVMs can miss Maelstrom's 10 s for init. Run the test again, use JDK 25 or later, or build the native executable: ./mvnw package -Dnative -Dquickly");
   }
 
   private static void printCommand(List<String> arguments) {

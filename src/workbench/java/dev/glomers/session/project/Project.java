@@ -34,6 +34,11 @@ public final class Project {
       "Name your program in glomers.properties or with --go, --cargo or --bin. To start a new project,"
           + " run glomers init quarkus (or go, rust, java, python).";
 
+  @SuppressWarnings("InlineFormatString") // This advice stands beside its alternatives.
+  private static final String HOW_TO_NAME =
+      "%s looks like part of a node, but Glomers cannot tell how to build and start it. Create the file %s with the two lines"
+          + " \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
+
   private static final String HOW_TO_SELECT =
       "If one of the programs above is your node, put its line into glomers.properties. Otherwise, name your"
           + " node in that file, or with --go, --cargo or --bin.";
@@ -148,14 +153,8 @@ public final class Project {
     }
     return search
         .findSourceOfNode()
-        .map(path -> howToName(file.root().relativize(path)))
+        .map(path -> HOW_TO_NAME.formatted(file.root().relativize(path), ProjectFile.NAME))
         .orElse(HOW_TO_BEGIN);
-  }
-
-  private static String howToName(Path source) {
-    return ("%s looks like part of a node, but Glomers cannot tell how to build and start it. Create the file %s with the two lines"
-            + " \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".")
-        .formatted(source, ProjectFile.NAME);
   }
 
   /** Returns whether a key of the user names any program. */
