@@ -1,6 +1,7 @@
 package dev.glomers.session.check.ladder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
@@ -18,7 +19,9 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
@@ -83,7 +86,7 @@ class StormProbeTest {
         Simulation.of(
             Parts.find().get("3b").tests().get(0),
             node -> new Relayer(node.bus(), node.scheduler(), hops, messagesPerTick));
-    return StormProbe.run(simulation, 1).findUnboundedGrowth();
+    return StormProbe.run(simulation, /* runsBeans= */ true, 1).findUnboundedGrowth();
   }
 
   @Test
@@ -97,8 +100,56 @@ class StormProbeTest {
     assertThat(probe(/* hops= */ 3, /* messagesPerTick= */ 10)).isEmpty();
   }
 
-  /** Passes each broadcast on to the next few nodes of a ring, without end. */
-  private record Flooder(MessageBus bus, int fanOut, Runnable onSend) implements Challenge {
+  /** Probes nodes that relay for some hops, beside timers that fire each millisecond in vain. */
+  private static Optional<Run> probeWithIdleTimers(int hops, int timersPerNode) {
+    Simulation simulation =
+        Simulation.of(
+            Parts.find().get("3b").tests().get(0),
+            node ->
+                (cluster, on) -> {
+                  for (int timer = 0; timer < timersPerNode; timer++) {
+                    node.scheduler().every(Duration.ofMillis(1), () -> {});
+                  }
+                  new Flooder(node.bus(), 4, hops, () -> {}).start(cluster, on);
+                });
+    return StormProbe.run(simulation, /* runsBeans= */ true, 1).findUnboundedGrowth();
+  }
+
+  @Tag("long")
+  @ParameterizedTest(name = "{0} hops, {1} timers for each node")
+  @CsvSource({"0, 7", "4, 7", "0, 100"})
+  void timersAreNoStormWithOrWithoutFiniteForwarding(int hops, int timersPerNode) {
+    assertThat(probeWithIdleTimers(hops, timersPerNode)).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void timersDoNotHideMessagesThatMultiply() {
+    assertThat(probeWithIdleTimers(Integer.MAX_VALUE, 20)).isPresent();
+  }
+
+  @Test
+  @Tag("long")
+  void noticeOfTooHeavyTrafficSuggestsEndlessForwarding() {
+    FactoryNodes nodes =
+        new FactoryNodes(node -> new Relayer(node.bus(), node.scheduler(), 0, 100));
+    TestSpec spec = TestSpec.of("3b").build();
+
+    try (TrialRunner runner = new TrialRunner(spec, Parts.find().get("3b"), nodes)) {
+      assertThatThrownBy(() -> runner.run(runner.ladder().tiny(), Trace.NONE))
+          .isInstanceOfSatisfying(
+              CannotSimulateException.class,
+              notice -> assertThat(notice.reason()).contains("forwarded"));
+    }
+  }
+
+  /** Passes each broadcast on to the next few nodes of a ring, for some hops or without end. */
+  private record Flooder(MessageBus bus, int fanOut, int hops, Runnable onSend)
+      implements Challenge {
+    Flooder(MessageBus bus, int fanOut, Runnable onSend) {
+      this(bus, fanOut, Integer.MAX_VALUE, onSend);
+    }
+
     @Override
     public void start(Cluster cluster, Handlers on) {
       on.request(Topology.class, request -> new TopologyOk());
@@ -106,17 +157,18 @@ class StormProbeTest {
       on.request(
           Broadcast.class,
           request -> {
-            relay(cluster);
+            relay(cluster, hops);
             return new BroadcastOk();
           });
-      on.message(Relay.class, (sender, message) -> relay(cluster));
+      on.message(Relay.class, (sender, message) -> relay(cluster, message.hopsLeft()));
     }
 
-    private void relay(Cluster cluster) {
+    private void relay(Cluster cluster, int hopsLeft) {
       List<String> ring = cluster.nodes();
-      for (int step = 1; step <= fanOut; step++) {
+      for (int step = 1; step <= fanOut && hopsLeft > 0; step++) {
         onSend.run();
-        bus.send(ring.get((ring.indexOf(cluster.self()) + step) % ring.size()), new Relay(1));
+        bus.send(
+            ring.get((ring.indexOf(cluster.self()) + step) % ring.size()), new Relay(hopsLeft - 1));
       }
     }
   }
@@ -154,7 +206,7 @@ class StormProbeTest {
     try (EnginePool engines = GoNodes.engines(behavior)) {
       OfficialTest test = OfficialTest.of("echo").nodeCount(nodeCount).build();
       Simulation simulation = Simulation.of(test, new WasmPlatform(engines));
-      StormProbe probe = StormProbe.run(simulation, 1);
+      StormProbe probe = StormProbe.run(simulation, /* runsBeans= */ false, 1);
 
       Evidence loop = probe.findUnboundedGrowth().orElseThrow().gravestAnomaly().evidence();
 

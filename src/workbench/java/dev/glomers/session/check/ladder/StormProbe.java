@@ -8,8 +8,11 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.world.Violation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +25,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -59,11 +63,15 @@ final class StormProbe {
   /** Only the first messages of beans get source lines, because stack traces are slow. */
   private static final int DETAILED_MESSAGES = 5000;
 
+  /** A timer takes a stack trace too, so the source lines also end after this many events. */
+  private static final int DETAILED_EVENTS = 50_000;
+
   private static final int SHOWN_MESSAGES = 8;
 
   final OfficialTest test;
   final Transcript transcript = new Transcript();
   private final Simulation simulation;
+  private final BeanGuard guard = new BeanGuard();
   private final RecordedRun recorded;
 
   private final Map<RecordedMessage, RecordedMessage> causes;
@@ -76,6 +84,31 @@ final class StormProbe {
     @Override
     public List<Operation> operations() {
       return List.of();
+    }
+  }
+
+  /** Ends a run of beans that has too many messages in one second, and counts no timer as one. */
+  private static final class BeanGuard implements Trace {
+    private long second;
+    private int messagesInSecond;
+    private int handledEvents;
+
+    @Override
+    public void sent(long timeNanos, Packet packet) {
+      if (TimeUnit.NANOSECONDS.toSeconds(timeNanos) != second) {
+        second = TimeUnit.NANOSECONDS.toSeconds(timeNanos);
+        messagesInSecond = 0;
+      }
+      messagesInSecond += packet.involvesClient() ? 0 : 1;
+    }
+
+    /** This event follows a bean's handler, so the bean cannot catch the exception. */
+    @Override
+    public void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {
+      handledEvents++;
+      if (messagesInSecond > MAX_MESSAGES_PER_SECOND) {
+        throw new Violation(CommonAnomalies.STORM.toAnomaly(new Evidence.Text("a flood")));
+      }
     }
   }
 
@@ -92,9 +125,11 @@ final class StormProbe {
     simulation =
         stormy
             .testing(test)
-            .withDetailsOnlyAt(time -> transcript.messages().size() < DETAILED_MESSAGES)
-            .limitingEventsPerSecond(MAX_MESSAGES_PER_SECOND);
-    recorded = new RecordedRun(simulation.run(seed, transcript), transcript);
+            .withDetailsOnlyAt(
+                time ->
+                    transcript.messages().size() < DETAILED_MESSAGES
+                        && guard.handledEvents < DETAILED_EVENTS);
+    recorded = new RecordedRun(simulation.run(seed, Trace.all(transcript, guard)), transcript);
     causes = guessCauses(recorded.messages());
     depths = new int[recorded.messages().size()];
     for (RecordedMessage message : recorded.messages()) {
@@ -135,8 +170,19 @@ final class StormProbe {
   }
 
   /** Probes the nodes of a simulation that has ended in a storm. */
-  static StormProbe run(Simulation stormy, long seed) {
-    return new StormProbe(stormy, seed, SHORT_SECONDS);
+  static StormProbe run(Simulation stormy, boolean runsBeans, long seed) {
+    // The simulator's limit counts a bean's timers too, so it only bounds the cost of beans.
+    int limit = runsBeans ? TrialRunner.STORM_LIMIT_FOR_BEANS : MAX_MESSAGES_PER_SECOND;
+    return new StormProbe(stormy.limitingEventsPerSecond(limit), seed, SHORT_SECONDS);
+  }
+
+  /**
+   * Returns whether too many messages, and not the timers of beans, have ended this probe's run.
+   */
+  private boolean endedInFlood() {
+    // A module reports no handled events, and the simulator's limit counts only its messages.
+    return guard.messagesInSecond > MAX_MESSAGES_PER_SECOND
+        || (guard.handledEvents == 0 && endedInStorm(recorded.run()));
   }
 
   /**
@@ -146,7 +192,7 @@ final class StormProbe {
   Optional<Run> findUnboundedGrowth() {
     Run run = recorded.run();
     String growth;
-    if (endedInStorm(run)) {
+    if (endedInFlood()) {
       // Heavy traffic from timers is bounded, even if a few other messages are forwarded.
       if (2 * countMessagesAtEnd(FORWARDED_DEPTH) < countMessagesAtEnd(/* minDepth= */ 1)) {
         return Optional.empty();
@@ -160,7 +206,7 @@ final class StormProbe {
         return Optional.empty();
       }
       StormProbe longer = new StormProbe(simulation, run.seed(), LONG_SECONDS);
-      if (!endedInStorm(longer.recorded.run()) && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
+      if (!longer.endedInFlood() && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
         return Optional.empty();
       }
       growth = "further requests start further loops";

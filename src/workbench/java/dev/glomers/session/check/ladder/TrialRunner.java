@@ -62,7 +62,7 @@ final class TrialRunner implements AutoCloseable {
   static final int STORM_LIMIT_FOR_MODULES = 90_000;
 
   /** Sending each value over all links between 25 nodes needs a third of this. */
-  private static final int STORM_LIMIT_FOR_BEANS = 200_000;
+  static final int STORM_LIMIT_FOR_BEANS = 200_000;
 
   private final TestSpec spec;
   private final Part part;
@@ -275,7 +275,7 @@ final class TrialRunner implements AutoCloseable {
     if (!StormProbe.endedInStorm(firstSecond)) {
       return Optional.empty();
     }
-    StormProbe probe = StormProbe.run(simulationOf(trial.test()), trial.seed());
+    StormProbe probe = StormProbe.run(simulationOf(trial.test()), runsBeans(), trial.seed());
     return probe.findUnboundedGrowth().map(run -> toOutcome(trial, probe, run));
   }
 
@@ -297,7 +297,7 @@ final class TrialRunner implements AutoCloseable {
    */
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
     if (busyLoop.isEmpty()) {
-      StormProbe probe = StormProbe.run(simulationOf(trial.test()), trial.seed());
+      StormProbe probe = StormProbe.run(simulationOf(trial.test()), runsBeans(), trial.seed());
       Optional<Run> growth = probe.findUnboundedGrowth();
       if (growth.isPresent()) {
         return toOutcome(trial, probe, growth.get());
@@ -308,7 +308,7 @@ final class TrialRunner implements AutoCloseable {
       }
     }
     throw new CannotSimulateException(
-        "the nodes handled more than %,d messages or timers in one second."
+        "the nodes handled more than %,d messages or timers in one second. If that is not intended, look for a message that is forwarded or retried without end."
             .formatted(stormLimit(trial)));
   }
 
