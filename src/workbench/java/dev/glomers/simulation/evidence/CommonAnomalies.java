@@ -210,8 +210,8 @@ public final class CommonAnomalies {
           .basis(
               new Requirement(
                   Source.maelstromCode("net.clj").byInference(),
-                  "Do not pass messages on without end, because such traffic grows until requests time out."))
-          .checkedByMaelstrom("through the timeouts")
+                  "Do not pass messages on without end, because such traffic grows until requests time out. Maelstrom may pass such a node if its test ends before that."))
+          .checkedByMaelstrom("through the timeouts, but it may pass traffic that grows slowly")
           .hint("Pass a value or a request on only if this node has not done so before.")
           .declare();
 
