@@ -98,6 +98,10 @@ class OwnProgramIT {
     tab.page.click("#home");
     tab.assertShows("#preference [aria-current=true]", "Yours");
     tab.assertShows(ECHO_CARD, own);
+    assertThat(tab.page.locator("#tunedHint").isVisible()).isEqualTo(ourTabs.contains("Tuned"));
+    assertThat(tab.page.getAttribute(ECHO_CARD + " h2 a", "href"))
+        .as("a card that changes no option of the official test")
+        .matches("#part=1-echo&v=2&(module|solution)=[^&]+");
     assertThat(tab.page.locator(ECHO_CARD + " :is(.hint, .suggestion)")).hasCount(0);
     clickForNewRun(ECHO_CARD + " h2 a");
     assertRunsOwn(own);

@@ -28,6 +28,7 @@ function partCard(part, preference) {
 function drawStart(address) {
   const tabs = programs.startTabs(), { preference } = tabs.find(tab => tab.preference === address.get("solution")) ?? tabs.at(-1);
   ui.choosing.hidden = !programs.textbookParts.length;
+  ui.tunedHint.hidden = !tabs.some(tab => tab.preference === "tuned");
   fill(ui.preference, [preference], () => tabs.map(tab => tabLink(tab.label, tab.address, tab.preference === preference)));
   fill(ui.parts, [preference], () => guides.parts.map(part => partCard(part, preference)));
 }

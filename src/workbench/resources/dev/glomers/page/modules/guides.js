@@ -71,7 +71,8 @@ export class Guides {
   }
 
   /**
-   * Returns the address of a part's introductory run, or of a suggestion for that run.
+   * Returns the address of a part's introductory run, or of a suggestion for that run. The user's
+   * own program gets the official test instead, because the introductory run has no faults.
    *
    * @param {string} part
    * @param {Program} program
@@ -79,12 +80,14 @@ export class Guides {
    */
   addressOf(part, program, suggestion) {
     const address = withProgram(new URLSearchParams({ part, v: "2" }), program);
+    if (program.isOwn) {
+      return address;
+    }
     const parameters = [this.guideByPart.get(part)?.setting, suggestion?.parameters].join("&");
     for (const [name, value] of new URLSearchParams(parameters)) {
       if (name === "do") {
         address.append(name, value);
-      } else if (!program.isOwn || !name.startsWith("glomers.")) {
-        // A guide's properties tune only our solutions.
+      } else {
         address.set(name, value);
       }
     }
