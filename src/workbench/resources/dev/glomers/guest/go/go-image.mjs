@@ -30,9 +30,13 @@ export class GoImage {
    * Returns the address of the first occurrence of some bytes.
    *
    * @param {Buffer | string} pattern
+   * @param {number} [alignment] a number that must divide the address
    */
-  find(pattern) {
-    const address = this.bytes.indexOf(pattern);
+  find(pattern, alignment = 1) {
+    let address = this.bytes.indexOf(pattern);
+    while (address >= 0 && address % alignment !== 0) {
+      address = this.bytes.indexOf(pattern, address + 1);
+    }
     if (address < 0) {
       throw new RangeError("the module lacks a table of Go's runtime");
     }
@@ -40,14 +44,14 @@ export class GoImage {
   }
 
   /**
-   * Returns the first address at which some numbers are stored as consecutive 64-bit words.
+   * Returns the first aligned address at which some numbers are stored as consecutive 64-bit words.
    *
    * @param {number[]} values
    */
   findWords(...values) {
     const pattern = Buffer.alloc(8 * values.length);
     values.forEach((value, index) => pattern.writeUInt32LE(value, 8 * index));
-    return this.find(pattern);
+    return this.find(pattern, 8);
   }
 }
 
