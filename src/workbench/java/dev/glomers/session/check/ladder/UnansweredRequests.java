@@ -33,7 +33,9 @@ final class UnansweredRequests implements Trace {
   /** A bean sends no late reply. Its {@code ReplyDeadline} logs the request instead. */
   @Override
   public void logged(long timeNanos, String node, String line) {
-    logOfWithheldReplies.append(line.contains("withheld a reply") ? line : "");
+    if (line.contains("withheld a reply")) {
+      logOfWithheldReplies.append(line);
+    }
   }
 
   /** A program's late reply can silence its node, after which no missing reply proves anything. */
