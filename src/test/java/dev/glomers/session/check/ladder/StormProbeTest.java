@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.WasmPlatform;
@@ -17,6 +18,14 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.simulation.Flooder;
+import dev.glomers.simulation.Flooder.Broadcast;
+import dev.glomers.simulation.Flooder.BroadcastOk;
+import dev.glomers.simulation.Flooder.Read;
+import dev.glomers.simulation.Flooder.ReadOk;
+import dev.glomers.simulation.Flooder.Relay;
+import dev.glomers.simulation.Flooder.Topology;
+import dev.glomers.simulation.Flooder.TopologyOk;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -40,20 +49,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the probe tells traffic that grows without bound from traffic that is only heavy. */
 class StormProbeTest {
-  record Topology() {}
-
-  record TopologyOk() {}
-
-  record Broadcast(long message) {}
-
-  record BroadcastOk() {}
-
-  record Read() {}
-
-  record ReadOk(List<Long> messages) {}
-
-  record Relay(int hopsLeft) {}
-
   /** Relays each broadcast to all peers for some hops, and then also sends from a timer. */
   private record Relayer(MessageBus bus, Scheduler scheduler, int hops, int messagesPerTick)
       implements Challenge {
@@ -101,7 +96,7 @@ class StormProbeTest {
   }
 
   /** Probes nodes that relay for some hops, beside timers that fire each millisecond in vain. */
-  private static Optional<Run> probeWithIdleTimers(int hops, int timersPerNode) {
+  private static StormProbe probeWithIdleTimers(int hops, int timersPerNode) {
     Simulation simulation =
         Simulation.of(
             Parts.find().get("3b").tests().get(0),
@@ -112,20 +107,40 @@ class StormProbeTest {
                   }
                   new Flooder(node.bus(), 4, hops, () -> {}).start(cluster, on);
                 });
-    return StormProbe.run(simulation, /* runsBeans= */ true, 1).findUnboundedGrowth();
+    return StormProbe.run(simulation, /* runsBeans= */ true, 1);
   }
 
+  @Test
+  void timersThatExceedEveryLimitAreNoStorm() {
+    assertThat(probeWithIdleTimers(/* hops= */ 0, 100).findUnboundedGrowth()).isEmpty();
+  }
+
+  @Test
   @Tag("long")
-  @ParameterizedTest(name = "{0} hops, {1} timers for each node")
-  @CsvSource({"0, 7", "4, 7", "0, 100"})
-  void timersAreNoStormWithOrWithoutFiniteForwarding(int hops, int timersPerNode) {
-    assertThat(probeWithIdleTimers(hops, timersPerNode)).isEmpty();
+  void timersBesideFiniteForwardingAreNoStorm() {
+    assertThat(probeWithIdleTimers(/* hops= */ 4, 12).findUnboundedGrowth()).isEmpty();
   }
 
   @Test
   @Tag("long")
   void timersDoNotHideMessagesThatMultiply() {
-    assertThat(probeWithIdleTimers(Integer.MAX_VALUE, 20)).isPresent();
+    Optional<Run> storm = probeWithIdleTimers(Integer.MAX_VALUE, 20).findUnboundedGrowth();
+
+    assertThat(storm.orElseThrow().gravestAnomaly().evidence().messageIds()).hasSizeGreaterThan(3);
+  }
+
+  @Test
+  @Tag("long")
+  void stormBesideTimersHasItsSendingLine() {
+    StormProbe probe = probeWithIdleTimers(Integer.MAX_VALUE, 4);
+
+    Evidence loop = probe.findUnboundedGrowth().orElseThrow().gravestAnomaly().evidence();
+
+    assertThat(loop.messageIds())
+        .map(id -> probe.transcript.messages().get(id.intValue()))
+        .filteredOn(RecordedMessage::isBetweenServers)
+        .flatMap(message -> message.origin().stack())
+        .anyMatch(line -> line.path().endsWith("Flooder.java"));
   }
 
   @Test
@@ -140,36 +155,6 @@ class StormProbeTest {
           .isInstanceOfSatisfying(
               CannotSimulateException.class,
               notice -> assertThat(notice.reason()).contains("forwarded"));
-    }
-  }
-
-  /** Passes each broadcast on to the next few nodes of a ring, for some hops or without end. */
-  private record Flooder(MessageBus bus, int fanOut, int hops, Runnable onSend)
-      implements Challenge {
-    Flooder(MessageBus bus, int fanOut, Runnable onSend) {
-      this(bus, fanOut, Integer.MAX_VALUE, onSend);
-    }
-
-    @Override
-    public void start(Cluster cluster, Handlers on) {
-      on.request(Topology.class, request -> new TopologyOk());
-      on.request(Read.class, request -> new ReadOk(List.of()));
-      on.request(
-          Broadcast.class,
-          request -> {
-            relay(cluster, hops);
-            return new BroadcastOk();
-          });
-      on.message(Relay.class, (sender, message) -> relay(cluster, message.hopsLeft()));
-    }
-
-    private void relay(Cluster cluster, int hopsLeft) {
-      List<String> ring = cluster.nodes();
-      for (int step = 1; step <= fanOut && hopsLeft > 0; step++) {
-        onSend.run();
-        bus.send(
-            ring.get((ring.indexOf(cluster.self()) + step) % ring.size()), new Relay(hopsLeft - 1));
-      }
     }
   }
 

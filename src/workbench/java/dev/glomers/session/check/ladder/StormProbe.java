@@ -63,9 +63,6 @@ final class StormProbe {
   /** Only the first messages of beans get source lines, because stack traces are slow. */
   private static final int DETAILED_MESSAGES = 5000;
 
-  /** A timer takes a stack trace too, so the source lines also end after this many events. */
-  private static final int DETAILED_EVENTS = 50_000;
-
   private static final int SHOWN_MESSAGES = 8;
 
   final OfficialTest test;
@@ -122,13 +119,7 @@ final class StormProbe {
             .rate(Math.min(RATE, original.rate()))
             .timeLimit(seconds)
             .build();
-    simulation =
-        stormy
-            .testing(test)
-            .withDetailsOnlyAt(
-                time ->
-                    transcript.messages().size() < DETAILED_MESSAGES
-                        && guard.handledEvents < DETAILED_EVENTS);
+    simulation = stormy.testing(test).withDetailsOnlyAt(this::canAffordStackTracesAt);
     recorded = new RecordedRun(simulation.run(seed, Trace.all(transcript, guard)), transcript);
     causes = guessCauses(recorded.messages());
     depths = new int[recorded.messages().size()];
@@ -137,6 +128,12 @@ final class StormProbe {
       int depthOfCause = Optional.ofNullable(causes.get(message)).map(this::depthOf).orElse(0);
       depths[(int) message.id()] = message.isBetweenServers() ? depthOfCause + 1 : 0;
     }
+  }
+
+  /** A bean's timers take stack traces too, so the rate of all its events must be moderate. */
+  private boolean canAffordStackTracesAt(long timeNanos) {
+    long maxEvents = MAX_MESSAGES_PER_SECOND * (TimeUnit.NANOSECONDS.toSeconds(timeNanos) + 1);
+    return transcript.messages().size() < DETAILED_MESSAGES && guard.handledEvents <= maxEvents;
   }
 
   /**
@@ -171,7 +168,8 @@ final class StormProbe {
 
   /** Probes the nodes of a simulation that has ended in a storm. */
   static StormProbe run(Simulation stormy, boolean runsBeans, long seed) {
-    // The simulator's limit counts a bean's timers too, so it only bounds the cost of beans.
+    // The simulator's limit counts a bean's timers too, so the BeanGuard limits a bean's messages.
+    // If timers exceed even the higher limit of beans, the probe ends early and may find nothing.
     int limit = runsBeans ? TrialRunner.STORM_LIMIT_FOR_BEANS : MAX_MESSAGES_PER_SECOND;
     return new StormProbe(stormy.limitingEventsPerSecond(limit), seed, SHORT_SECONDS);
   }
