@@ -29,7 +29,7 @@ public record Preemption(long timeNanos, String node, Origin origin, List<Long> 
     int highest = Math.max(1, all.stream().mapToInt(rank).max().orElse(0));
     List<Preemption> best = all.stream().filter(each -> rank.applyAsInt(each) == highest).toList();
     List<?> stacks = best.stream().map(each -> each.origin.stack()).toList();
-    // If a preemption's lines recur later, the stable sort moves it to the front, which is skipped.
+    // The stable sort ensures that a preemption is skipped first if its lines recur later.
     return IntStream.range(0, best.size())
         .boxed()
         .sorted(Comparator.comparing(index -> stacks.lastIndexOf(stacks.get(index)) == index))

@@ -84,7 +84,7 @@ final class StormProbe {
     }
   }
 
-  /** Ends a run of beans that has too many messages in one second, and counts no timer as one. */
+  /** Ends a run of beans that has too many messages in one second. Timers do not count. */
   private static final class BeanGuard implements Trace {
     private long second;
     private int messagesInSecond;
@@ -99,7 +99,7 @@ final class StormProbe {
       messagesInSecond += packet.involvesClient() ? 0 : 1;
     }
 
-    /** This event follows a bean's handler, so the bean cannot catch the exception. */
+    /** This method runs after a bean's handler, so the bean cannot catch the exception. */
     @Override
     public void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {
       handledEvents++;
@@ -130,7 +130,10 @@ final class StormProbe {
     }
   }
 
-  /** A bean's timers take stack traces too, so the rate of all its events must be moderate. */
+  /**
+   * A bean's timers take stack traces too. Beans therefore get stack traces only while their timers
+   * and messages together average at most {@link #MAX_MESSAGES_PER_SECOND}.
+   */
   private boolean canAffordStackTracesAt(long timeNanos) {
     long maxEvents = MAX_MESSAGES_PER_SECOND * (TimeUnit.NANOSECONDS.toSeconds(timeNanos) + 1);
     return transcript.messages().size() < DETAILED_MESSAGES && guard.handledEvents <= maxEvents;
@@ -169,7 +172,7 @@ final class StormProbe {
   /** Probes the nodes of a simulation that has ended in a storm. */
   static StormProbe run(Simulation stormy, boolean runsBeans, long seed) {
     // The simulator's limit counts a bean's timers too, so the BeanGuard limits a bean's messages.
-    // If timers exceed even the higher limit of beans, the probe ends early and may find nothing.
+    // If beans exceed even STORM_LIMIT_FOR_BEANS, the probe ends early and may find nothing.
     int limit = runsBeans ? TrialRunner.STORM_LIMIT_FOR_BEANS : MAX_MESSAGES_PER_SECOND;
     return new StormProbe(stormy.limitingEventsPerSecond(limit), seed, SHORT_SECONDS);
   }
