@@ -10,6 +10,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.text.TextResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,16 @@ class StarterTest {
 
     assertThat(Files.readAllLines(directory.resolve("go.mod")))
         .contains(GoCompiler.findGoDirective().orElseThrow());
+  }
+
+  /**
+   * A project keeps the template's version if Go is not installed yet. Before Go 1.22, all
+   * iterations of a loop share one variable, so goroutines that a loop over the peers starts may
+   * all send to the last peer.
+   */
+  @Test
+  void goTemplateGivesEachIterationOfALoopItsOwnVariable() {
+    assertThat(TextResources.read("/dev/glomers/starters/go/go.mod").lines()).contains("go 1.22");
   }
 
   @Test
