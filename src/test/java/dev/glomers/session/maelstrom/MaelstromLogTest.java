@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MaelstromLogTest {
   private static final String WHOLE_TEST =
@@ -16,6 +19,13 @@ class MaelstromLogTest {
       INFO [jepsen test runner] jepsen.core: Run complete, writing
       INFO [jepsen results] jepsen.store: Wrote /a b/?/store/echo/20260314T091502.318+0100/results.edn
       """;
+
+  private static final String CRASH = "ERROR [main] jepsen.cli: Jepsen broke. Here's why:";
+  private static final String FRAME = "\tat slingshot.support$stack_trace.invoke(support.clj:201)";
+  private static final String WARNING =
+      "WARN [2027-01-01 10:00:00,000] n0 stdout - maelstrom.process Error!";
+  private static final String BAD_JSON = "clojure.lang.ExceptionInfo: not well-formed JSON:";
+  private static final String TIMEOUT = "clojure.lang.ExceptionInfo: Client read timeout";
 
   private final MaelstromLog log = new MaelstromLog();
 
@@ -68,5 +78,72 @@ class MaelstromLogTest {
     Collections.nCopies(32, "a line of the node").forEach(log::add);
 
     assertThat(log.lastLines()).first().asString().contains("n0 crashed");
+  }
+
+  @Test
+  void crashedNodeKeepsItsOwnFrames() {
+    String report =
+        """
+        clojure.lang.ExceptionInfo: Node n0 crashed with exit status 1.
+
+        And to STDERR:
+
+        Exception in thread "main" java.lang.IllegalStateException
+        \tat MyNode.main(MyNode.java:4)
+        Caused by: java.util.NoSuchElementException
+        \tat my.node$init.invoke(node.clj:9)
+        \t... 1 more
+
+        Full STDERR logs are available in n0.log
+        """;
+    add(report, FRAME, CRASH, report, FRAME);
+
+    assertThat(log.lastLines()).isEqualTo(report.lines().toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {WARNING, "WARN\t[n0 stdout] maelstrom.process: Error!"})
+  void onlyTheFirstWarningOf25NodesPrecedesTheReport(String warning) {
+    for (int node = 0; node < 25; node++) {
+      add(warning, BAD_JSON, "INFO starting n" + node, FRAME, "Caused by: a parser", FRAME);
+    }
+    add(CRASH, TIMEOUT, FRAME);
+
+    assertThat(log.lastLines()).containsExactly(warning, BAD_JSON, "INFO starting n0", TIMEOUT);
+  }
+
+  @Test
+  void warningAfterInitIsShownToo() {
+    WHOLE_TEST.lines().limit(2).forEach(log::add);
+    add(WARNING, BAD_JSON, FRAME, CRASH, TIMEOUT);
+
+    assertThat(log.lastLines()).containsExactly(WARNING, BAD_JSON, TIMEOUT);
+  }
+
+  @Test
+  void lateReplyIsNotBlamedButAnEmptyDestIs() {
+    String error = "Assert failed: Invalid dest for message {:id 1, :src \"n0\", :dest \"%s\"}";
+    add(WARNING, error.formatted("c0"), "(get queues (:dest m))", FRAME);
+    add(WARNING, error.formatted(""), FRAME, CRASH, TIMEOUT);
+
+    assertThat(log.lastLines()).containsExactly(WARNING, error.formatted(""), TIMEOUT);
+  }
+
+  @Test
+  void warningAfterTheRunIsNotBlamed() {
+    add(WHOLE_TEST, WARNING, BAD_JSON, FRAME, CRASH, TIMEOUT);
+
+    assertThat(log.lastLines()).containsExactly(TIMEOUT);
+  }
+
+  @Test
+  void warningOfAnEarlierTestIsNotBlamed() {
+    add(WARNING, BAD_JSON, FRAME, WHOLE_TEST, CRASH, TIMEOUT);
+
+    assertThat(log.lastLines()).containsExactly(TIMEOUT);
+  }
+
+  private void add(String... texts) {
+    Stream.of(texts).flatMap(String::lines).forEach(log::add);
   }
 }

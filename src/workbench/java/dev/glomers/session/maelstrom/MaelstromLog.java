@@ -1,11 +1,10 @@
 package dev.glomers.session.maelstrom;
 
 import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,15 @@ final class MaelstromLog {
 
   private static final Pattern STACK_FRAME =
       Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
+
+  /** Matches the first line of a warning from a thread that reads a node's stdout. */
+  private static final Pattern STDOUT_WARNING = Pattern.compile("^WARN.* stdout\\W+maelstrom\\.");
+
+  /**
+   * Matches the error for a message whose receiver has a name but does not exist. Correct nodes
+   * cause this error too, after a client's timeout and during the teardown, so it would mislead.
+   */
+  private static final Pattern ABSENT_RECEIVER = Pattern.compile("Invalid dest .*:dest \"\\w");
 
   /**
    * Matches the line that reports the results file, and captures the workload and the time in its
@@ -53,7 +61,12 @@ final class MaelstromLog {
     }
   }
 
-  private final Queue<String> lastLines = new ArrayDeque<>();
+  private final List<String> lastLines = new ArrayList<>();
+
+  /** The first warning about a node's output. The other nodes usually repeat that warning. */
+  private final List<String> warning = new ArrayList<>();
+
+  private boolean isInWarning;
   private Phase phase = Phase.STARTING;
   private int partitions;
   private @Nullable Path runDirectory;
@@ -62,16 +75,26 @@ final class MaelstromLog {
 
   /** Takes note of the next line of the output. */
   synchronized void add(String line) {
-    if (!STACK_FRAME.matcher(line).matches()) {
+    if (phase == Phase.CRASHED || !STACK_FRAME.matcher(line).matches()) {
       lastLines.add(line);
     }
     if (lastLines.size() > MAX_LAST_LINES && phase != Phase.CRASHED) {
-      lastLines.remove();
+      lastLines.remove(0);
     }
     for (Phase next : Phase.values()) {
       if (line.endsWith(next.logLineSuffix)) {
         enter(next);
       }
+    }
+    // A warning ends at its stack trace. A warning after the run does not count, because Maelstrom
+    // may have killed the node in the middle of a line.
+    isInWarning |= warning.isEmpty() && STDOUT_WARNING.matcher(line).find();
+    isInWarning &= !STACK_FRAME.matcher(line).matches() && phase.compareTo(Phase.ANALYZING) < 0;
+    if (isInWarning && ABSENT_RECEIVER.matcher(line).find()) {
+      warning.clear();
+      isInWarning = false;
+    } else if (isInWarning) {
+      warning.add(line);
     }
     // Maelstrom logs a partition as a map from node names to the peers that they cannot reach. The
     // opening quote of a node name excludes an empty map, which is a partition that separates no
@@ -91,8 +114,10 @@ final class MaelstromLog {
       // With --test-count, this test may crash after an earlier test has written valid results.
       partitions = 0;
       runDirectory = null;
+      warning.clear();
     } else if (next == Phase.CRASHED) {
-      lastLines.clear(); // The report that follows is complete by itself.
+      lastLines.clear();
+      lastLines.addAll(warning); // The report that follows does not repeat the warning.
     }
   }
 
@@ -112,8 +137,16 @@ final class MaelstromLog {
     return Optional.ofNullable(runDirectory);
   }
 
-  /** Returns the report of a crash, or else the end of the output. Neither has stack frames. */
+  /**
+   * Returns the report of a crash, or else the end of the output, without Maelstrom's stack frames.
+   * The report begins with the first warning about a node's output, if there was such a warning.
+   */
   synchronized List<String> lastLines() {
-    return List.copyOf(lastLines);
+    List<String> lines = new ArrayList<>(lastLines);
+    // Maelstrom quotes a crashed node's output, with the node's frames, before it names the logs.
+    int endOfQuote =
+        lines.stream().map(line -> line.startsWith("Full STDERR")).toList().indexOf(true);
+    lines.subList(endOfQuote + 1, lines.size()).removeIf(STACK_FRAME.asMatchPredicate());
+    return lines;
   }
 }
