@@ -1,0 +1,101 @@
+package dev.glomers.explanation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.explanation.corpus.ScriptedBug;
+import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
+import dev.glomers.explanation.fact.Fact;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.Figures;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.Origin;
+import dev.glomers.simulation.network.Preemption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests which preemptions are shown if a node has received a value from a peer, and lost it. */
+class TimelineTest {
+  private final Map<String, List<Integer>> valuesByNode = new HashMap<>();
+  private final Transcript transcript = new Transcript();
+  private Run run;
+  private RecordedMessage lostCopy;
+
+  @BeforeEach
+  void loseAValue() {
+    Bug bug = new ScriptedBug("broadcast", 2, this::keepOnlyValuesOfClients);
+    run = bug.simulation(bug.test()).run(1, transcript);
+    Fact received =
+        explain().facts().stream()
+            .filter(fact -> fact.kind() == Fact.Kind.VALUE_RECEIVED)
+            .findFirst()
+            .orElseThrow();
+    lostCopy = transcript.messages().get(received.messageIds().get(0).intValue());
+  }
+
+  private void keepOnlyValuesOfClients(ClientRequest request) {
+    List<Integer> values = valuesByNode.computeIfAbsent(request.nodeId(), id -> new ArrayList<>());
+    if (request.type().equals("broadcast")) {
+      values.add(request.field("message").asInt());
+      request.sendToPeers("'type':'copy','message':" + request.field("message"));
+    }
+    request.acknowledge(request.type().equals("read") ? ",'messages':" + values : "");
+  }
+
+  @Test
+  void otherNodesGetOnlyTheRoomThatTheLosingNodeLeaves() {
+    preemptReceiverAt(23);
+    IntStream.rangeClosed(1, 6).forEach(this::preemptSenderAt);
+
+    assertThat(preemptedLines()).containsExactly(2, 3, 4, 5, 6, 23);
+  }
+
+  @Test
+  void unrelatedPreemptionOfTheLosingNodeIsNotShown() {
+    transcript.preempted(new Preemption(0, lostCopy.dest(), at(Origin.NO_CAUSE, 23), List.of()));
+    preemptSenderAt(1);
+
+    assertThat(preemptedLines()).containsExactly(1);
+  }
+
+  private void preemptReceiverAt(int line) {
+    transcript.preempted(
+        new Preemption(
+            lostCopy.arrivedNanos(), lostCopy.dest(), at(lostCopy.id(), line), List.of()));
+  }
+
+  /** The client's request is shown too, so this preemption outranks that of the receiver. */
+  private void preemptSenderAt(int line) {
+    List<Long> requestIds =
+        transcript.messages().stream()
+            .filter(
+                message -> message.isFromClient() && message.numbers().equals(lostCopy.numbers()))
+            .map(RecordedMessage::id)
+            .toList();
+    transcript.preempted(
+        new Preemption(
+            lostCopy.sentNanos(), lostCopy.src(), at(Origin.NO_CAUSE, line), requestIds));
+  }
+
+  private static Origin at(long causeId, int line) {
+    return new Origin(causeId, List.of(new SourceLine("main.go", line)));
+  }
+
+  private List<Integer> preemptedLines() {
+    return explain().rows().stream()
+        .filter(row -> row.text().contains(" preempts "))
+        .map(row -> row.stack().get(0).number())
+        .toList();
+  }
+
+  private Explanation explain() {
+    return Explainer.explain(run, transcript, Figures.NONE).orElseThrow();
+  }
+}
