@@ -30,10 +30,18 @@ record GoFrame(String function, SourceLine line) {
           + "|regexp|runtime|slices|sort|strconv|strings|sync|syscall|text|time|unicode|unique"
           + "|weak)(/\\w+)*";
 
-  /** The functions of Go, of its extended library, and the wrappers that its compiler generates. */
+  /** The functions of Go, but also those of a user's package such as {@code internal/parts}. */
+  private static final Pattern GO_NAME = Pattern.compile("^" + STANDARD_PACKAGE + "\\.");
+
+  /**
+   * The paths that Go's files can have: relative ones in a build with {@code -trimpath}, and
+   * otherwise those below {@code $GOROOT/src}. A user's {@code src/internal} looks the same.
+   */
+  private static final Pattern GO_PATH = Pattern.compile("^(?!/)|/src/" + STANDARD_PACKAGE + "/");
+
+  /** Go's panic, the functions of its extended library, and the wrappers that it generates. */
   private static final Pattern FOREIGN_FUNCTION =
-      Pattern.compile(
-          "^(panic$|" + STANDARD_PACKAGE + "\\.|golang\\.org/x/)|\\.(go|defer)wrap\\d+$");
+      Pattern.compile("^(panic$|golang\\.org/x/)|\\.(go|defer)wrap\\d+$");
 
   /**
    * The files of Go, of downloaded or vendored dependencies, and of generated code. A closure in an
@@ -72,6 +80,7 @@ record GoFrame(String function, SourceLine line) {
   /** Returns whether the function belongs to the node, and not to Go or to a dependency. */
   boolean isOwnCode() {
     return !function.startsWith(LIBRARY)
+        && !(GO_NAME.matcher(function).find() && GO_PATH.matcher(line.path()).find())
         && !FOREIGN_FUNCTION.matcher(function).find()
         && !FOREIGN_FILE.matcher(line.path()).find();
   }
