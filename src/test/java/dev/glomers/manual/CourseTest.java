@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the walkthroughs in {@code src/docs/course}. Every step but the first of a walkthrough has
@@ -82,6 +83,18 @@ class CourseTest {
     inLink.keySet().removeAll(List.of("v", "at"));
 
     assertThat(inLink).isEqualTo(parametersOf(step.shellBlocks().get(0)));
+  }
+
+  /** Without a time, the page opens the shrunk run, which differs from these steps' runs. */
+  @ParameterizedTest
+  @ValueSource(strings = {"textbook-read-write-counter", "textbook-local-log"})
+  void linkNamesATimeIfShrinkingChangesTheFailure(String solution) throws IOException {
+    assertThat(laterSteps())
+        .map(CourseTest::link)
+        .filteredOn(link -> link.contains("solution=" + solution))
+        .singleElement()
+        .asString()
+        .containsPattern("&at=\\d");
   }
 
   @ParameterizedTest
