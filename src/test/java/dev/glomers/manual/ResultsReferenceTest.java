@@ -1,5 +1,6 @@
 package dev.glomers.manual;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.Figures;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Generates the manual's table of simulated results, by running each part's official test. */
 @Tag("long")
@@ -73,6 +76,22 @@ class ResultsReferenceTest {
     assertThat(file)
         .as("to regenerate %s, run ./mvnw test -Dtest='*ReferenceTest' -Dmanual.update", file)
         .hasContent(table.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lin-kv", "txn-list-append"})
+  void tradeOffOfTheConsensusIntervalIsUpToDate(String name) {
+    Part part = Parts.find().get(name).with(Map.of("glomers.consensus.interval", "375ms"));
+    Figures figures = measure(part);
+
+    assertThat(Path.of("src/docs/results.md"))
+        .content(UTF_8)
+        .contains(
+            "| `%s` | `consensus.interval=375ms` | %s | The median reply takes %.0f ms"
+                .formatted(
+                    name,
+                    figures.format(Figure.MSGS_PER_OP),
+                    figures.find(Figure.LATENCY_MEDIAN).orElseThrow()));
   }
 
   private static String row(Part part, Figures tuned) {
