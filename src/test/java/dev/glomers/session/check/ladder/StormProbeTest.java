@@ -145,7 +145,7 @@ class StormProbeTest {
 
   @Test
   @Tag("long")
-  void noticeOfTooHeavyTrafficSuggestsEndlessForwarding() {
+  void noticeOfTooHeavyTrafficSuggestsEndlessForwardingAndTimers() {
     FactoryNodes nodes =
         new FactoryNodes(node -> new Relayer(node.bus(), node.scheduler(), 0, 100));
     TestSpec spec = TestSpec.of("3b").build();
@@ -154,7 +154,7 @@ class StormProbeTest {
       assertThatThrownBy(() -> runner.run(runner.ladder().tiny(), Trace.NONE))
           .isInstanceOfSatisfying(
               CannotSimulateException.class,
-              notice -> assertThat(notice.reason()).contains("forwarded"));
+              notice -> assertThat(notice.reason()).contains("forwarded", "further timers"));
     }
   }
 
