@@ -176,13 +176,14 @@ final class Timeline {
 
   /**
    * Selects the preemptions to show. Those of a node that has lost a value have priority. Those of
-   * other nodes get the remaining room, because a sender's race can make a receiver drop a value.
+   * other nodes stay candidates, because a sender's race can make a receiver drop a value.
    */
   private List<Preemption> selectPreemptions() {
     List<Preemption> all = focus.run().transcript().preemptions();
     List<Preemption> ofLosingNode = all.stream().filter(each -> hasLostValue(each.node())).toList();
     List<Preemption> candidates = new ArrayList<>(Preemption.mostRelevant(all, this::relevanceOf));
-    // Among equal ranks, mostRelevant prefers the end of the list, so the losing node goes there.
+    // The last call prefers different lines, and then the end of the list. With the losing node's
+    // preemptions at the end, none of their lines is dropped.
     candidates.removeAll(ofLosingNode);
     candidates.addAll(Preemption.mostRelevant(ofLosingNode, this::relevanceOf));
     return Preemption.mostRelevant(candidates, unused -> 1);

@@ -35,11 +35,15 @@ record GoFrame(String function, SourceLine line) {
 
   /**
    * The paths that Go's files can have: relative ones in a build with {@code -trimpath}, and
-   * otherwise those below {@code $GOROOT/src}. A user's {@code src/internal} looks the same.
+   * otherwise those below {@code $GOROOT/src}. A user's path matches too if it has a standard name
+   * after {@code src}, as in {@code src/internal} or {@code src/log}.
    */
   private static final Pattern GO_PATH = Pattern.compile("^(?!/)|/src/" + STANDARD_PACKAGE + "/");
 
-  /** Go's panic, the functions of its extended library, and the wrappers that it generates. */
+  /**
+   * Go's panic, the functions of its extended library, and the wrappers that its compiler
+   * generates.
+   */
   private static final Pattern FOREIGN_FUNCTION =
       Pattern.compile("^(panic$|golang\\.org/x/)|\\.(go|defer)wrap\\d+$");
 

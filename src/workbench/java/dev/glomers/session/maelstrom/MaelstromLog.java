@@ -29,6 +29,7 @@ final class MaelstromLog {
   /**
    * Matches the error for a message whose receiver has a name but does not exist. Correct nodes
    * cause this error too, after a client's timeout and during the teardown, so it would mislead.
+   * The error for a wrong name looks the same, and is therefore not shown either.
    */
   private static final Pattern ABSENT_RECEIVER = Pattern.compile("Invalid dest .*:dest \"\\w");
 
@@ -63,7 +64,7 @@ final class MaelstromLog {
 
   private final List<String> lastLines = new ArrayList<>();
 
-  /** The first warning about a node's output. The other nodes usually repeat that warning. */
+  /** The first warning about a node's output that may explain a crash. Other nodes repeat it. */
   private final List<String> warning = new ArrayList<>();
 
   private boolean isInWarning;
@@ -139,7 +140,7 @@ final class MaelstromLog {
 
   /**
    * Returns the report of a crash, or else the end of the output, without Maelstrom's stack frames.
-   * The report begins with the first warning about a node's output, if there was such a warning.
+   * The report begins with the {@link #warning}, which may be empty.
    */
   synchronized List<String> lastLines() {
     List<String> lines = new ArrayList<>(lastLines);
