@@ -27,7 +27,7 @@ class GoroutineDumpTest {
     return """
     goroutine 7 [%s]:
     %s(0x1)
-    \t/usr/local/go/src/some/file.go:95 +0x25
+    \t/usr/local/go/src/runtime/sema.go:95 +0x25
     main.work()
     \t/home/me/node/main.go:12 +0x1d
     """
