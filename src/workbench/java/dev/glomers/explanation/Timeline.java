@@ -182,8 +182,8 @@ final class Timeline {
     List<Preemption> all = focus.run().transcript().preemptions();
     List<Preemption> ofLosingNode = all.stream().filter(each -> hasLostValue(each.node())).toList();
     List<Preemption> candidates = new ArrayList<>(Preemption.mostRelevant(all, this::relevanceOf));
-    // The last call prefers different lines, and then the end of the list. With the losing node's
-    // preemptions at the end, none of their lines is dropped.
+    // Among equal ranks, mostRelevant prefers distinct source lines, and then the end of the list.
+    // The losing node's preemptions therefore go last.
     candidates.removeAll(ofLosingNode);
     candidates.addAll(Preemption.mostRelevant(ofLosingNode, this::relevanceOf));
     return Preemption.mostRelevant(candidates, unused -> 1);

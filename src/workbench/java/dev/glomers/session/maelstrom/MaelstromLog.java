@@ -64,7 +64,7 @@ final class MaelstromLog {
 
   private final List<String> lastLines = new ArrayList<>();
 
-  /** The first warning about a node's output that may explain a crash. Other nodes repeat it. */
+  /** The first warning about a node's output that may explain a crash. */
   private final List<String> warning = new ArrayList<>();
 
   private boolean isInWarning;
