@@ -49,20 +49,13 @@ class TimelineTest {
     request.acknowledge(request.type().equals("read") ? ",'messages':" + values : "");
   }
 
+  /** A sender's race can give two values one ID, so that a correct receiver drops one of them. */
   @Test
-  void otherNodesGetOnlyTheRoomThatTheLosingNodeLeaves() {
-    preemptReceiverAt(23);
-    IntStream.rangeClosed(1, 6).forEach(this::preemptSenderAt);
+  void lessRelevantPreemptionsOfTheReceiverDoNotHideThatOfTheSender() {
+    preemptSenderAt(23);
+    IntStream.rangeClosed(1, 6).forEach(this::preemptReceiverAt);
 
-    assertThat(preemptedLines()).containsExactly(2, 3, 4, 5, 6, 23);
-  }
-
-  @Test
-  void unrelatedPreemptionOfTheLosingNodeIsNotShown() {
-    transcript.preempted(new Preemption(0, lostCopy.dest(), at(Origin.NO_CAUSE, 23), List.of()));
-    preemptSenderAt(1);
-
-    assertThat(preemptedLines()).containsExactly(1);
+    assertThat(preemptedLines()).containsExactly(23);
   }
 
   private void preemptReceiverAt(int line) {

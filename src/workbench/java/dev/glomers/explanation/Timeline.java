@@ -57,7 +57,10 @@ final class Timeline {
     rows.addAll(
         latest(
             messages.stream().filter(timeline::arrivedLate).map(Timeline::toArrivalRow).toList()));
-    timeline.selectPreemptions().stream().map(timeline::toNote).distinct().forEach(rows::add);
+    Preemption.mostRelevant(focus.run().transcript().preemptions(), timeline::relevanceOf).stream()
+        .map(timeline::toNote)
+        .distinct()
+        .forEach(rows::add);
     messages.stream()
         .sorted(Comparator.comparingLong(message -> timeline.anchorOf(message).id()))
         .forEachOrdered(message -> rows.add(timeline.toRow(message)));
@@ -172,29 +175,6 @@ final class Timeline {
             .filter(other -> other.dest().equals(message.dest()) && other.id() > message.id())
             .anyMatch(other -> other.arrivedNanos() < message.arrivedNanos());
     return message.hasArrived() && message.longestDelay().isNotable(wasOvertaken);
-  }
-
-  /**
-   * Selects the preemptions to show. Those of a node that has lost a value have priority. Those of
-   * other nodes stay candidates, because a sender's race can make a receiver drop a value.
-   */
-  private List<Preemption> selectPreemptions() {
-    List<Preemption> all = focus.run().transcript().preemptions();
-    List<Preemption> ofLosingNode = all.stream().filter(each -> hasLostValue(each.node())).toList();
-    List<Preemption> candidates = new ArrayList<>(Preemption.mostRelevant(all, this::relevanceOf));
-    // Among equal ranks, mostRelevant prefers distinct source lines, and then the end of the list.
-    // The losing node's preemptions therefore go last.
-    candidates.removeAll(ofLosingNode);
-    candidates.addAll(Preemption.mostRelevant(ofLosingNode, this::relevanceOf));
-    return Preemption.mostRelevant(candidates, unused -> 1);
-  }
-
-  /** Returns whether a fact says that a node received the value, and then replied without it. */
-  private boolean hasLostValue(String node) {
-    return facts.stream()
-        .filter(fact -> fact.kind() == Fact.Kind.VALUE_RECEIVED)
-        .flatMap(fact -> focus.run().message(fact.messageIds().get(0)).stream())
-        .anyMatch(arrival -> arrival.dest().equals(node));
   }
 
   /** Ranks a preemption from 0, if it is unrelated, to 4, if both of its handlers matter. */
