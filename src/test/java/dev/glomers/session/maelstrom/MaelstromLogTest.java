@@ -24,6 +24,8 @@ class MaelstromLogTest {
   private static final String FRAME = "\tat slingshot.support$stack_trace.invoke(support.clj:201)";
   private static final String WARNING =
       "WARN [2027-01-01 10:00:00,000] n0 stdout - maelstrom.process Error!";
+  private static final String TEARDOWN =
+      "INFO [2027-01-01 10:00:00,000] jepsen node n0 - maelstrom.db Tearing down n0";
   private static final String BAD_JSON = "clojure.lang.ExceptionInfo: not well-formed JSON:";
   private static final String TIMEOUT = "clojure.lang.ExceptionInfo: Client read timeout";
 
@@ -129,11 +131,21 @@ class MaelstromLogTest {
     assertThat(log.lastLines()).containsExactly(WARNING, error.formatted(""), TIMEOUT);
   }
 
-  @Test
-  void warningAfterTheRunIsNotBlamed() {
-    add(WHOLE_TEST, WARNING, BAD_JSON, FRAME, CRASH, TIMEOUT);
+  @ParameterizedTest
+  @ValueSource(strings = {"", WHOLE_TEST})
+  void lineThatTheTeardownCutsIsNotBlamed(String earlierOutput) {
+    add(earlierOutput, TEARDOWN, WARNING, BAD_JSON, FRAME, CRASH, TIMEOUT);
 
     assertThat(log.lastLines()).containsExactly(TIMEOUT);
+  }
+
+  @Test
+  void teardownsBeforeTheNodesStartHideNoWarning() {
+    add(WHOLE_TEST, TEARDOWN);
+    add("INFO jepsen.core Running test:", "INFO jepsen.db Tearing down DB");
+    add(WARNING, BAD_JSON, FRAME, TEARDOWN, CRASH, TIMEOUT);
+
+    assertThat(log.lastLines()).containsExactly(WARNING, BAD_JSON, TIMEOUT);
   }
 
   @Test

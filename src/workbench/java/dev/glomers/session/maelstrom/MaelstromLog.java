@@ -26,10 +26,13 @@ final class MaelstromLog {
   /** Matches the first line of a warning from a thread that reads a node's stdout. */
   private static final Pattern STDOUT_WARNING = Pattern.compile("^WARN.* stdout\\W+maelstrom\\.");
 
+  /** Matches the line that Maelstrom logs before it kills a node. */
+  private static final Pattern TEARDOWN = Pattern.compile("maelstrom\\.db\\W+Tearing down ");
+
   /**
    * Matches the error for a message whose receiver has a name but does not exist. Correct nodes
-   * cause this error too, after a client's timeout and during the teardown, so it would mislead.
-   * The error for a wrong name looks the same, and is therefore not shown either.
+   * cause this error too, after a client's timeout, so it would mislead. The error for a wrong name
+   * looks the same, and is therefore not shown either.
    */
   private static final Pattern ABSENT_RECEIVER = Pattern.compile("Invalid dest .*:dest \"\\w");
 
@@ -68,6 +71,7 @@ final class MaelstromLog {
   private final List<String> warning = new ArrayList<>();
 
   private boolean isInWarning;
+  private boolean isTearingDown;
   private Phase phase = Phase.STARTING;
   private int partitions;
   private @Nullable Path runDirectory;
@@ -87,16 +91,7 @@ final class MaelstromLog {
         enter(next);
       }
     }
-    // A warning ends at its stack trace. A warning after the run does not count, because Maelstrom
-    // may have killed the node in the middle of a line.
-    isInWarning |= warning.isEmpty() && STDOUT_WARNING.matcher(line).find();
-    isInWarning &= !STACK_FRAME.matcher(line).matches() && phase.compareTo(Phase.ANALYZING) < 0;
-    if (isInWarning && ABSENT_RECEIVER.matcher(line).find()) {
-      warning.clear();
-      isInWarning = false;
-    } else if (isInWarning) {
-      warning.add(line);
-    }
+    collectWarning(line);
     // Maelstrom logs a partition as a map from node names to the peers that they cannot reach. The
     // opening quote of a node name excludes an empty map, which is a partition that separates no
     // nodes.
@@ -109,6 +104,22 @@ final class MaelstromLog {
     }
   }
 
+  /**
+   * Collects the lines of a warning, up to its stack trace. A warning during the teardown does not
+   * count, because Maelstrom may have killed the node in the middle of a line.
+   */
+  private void collectWarning(String line) {
+    isTearingDown |= TEARDOWN.matcher(line).find();
+    isInWarning |= warning.isEmpty() && STDOUT_WARNING.matcher(line).find();
+    isInWarning &= !STACK_FRAME.matcher(line).matches() && !isTearingDown;
+    if (isInWarning && ABSENT_RECEIVER.matcher(line).find()) {
+      warning.clear();
+      isInWarning = false;
+    } else if (isInWarning) {
+      warning.add(line);
+    }
+  }
+
   private void enter(Phase next) {
     phase = next;
     if (next == Phase.STARTING) {
@@ -116,6 +127,7 @@ final class MaelstromLog {
       partitions = 0;
       runDirectory = null;
       warning.clear();
+      isTearingDown = false;
     } else if (next == Phase.CRASHED) {
       lastLines.clear();
       lastLines.addAll(warning); // The report that follows does not repeat the warning.
