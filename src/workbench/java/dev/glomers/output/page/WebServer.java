@@ -25,6 +25,12 @@ public final class WebServer implements AutoCloseable {
   private final HttpServer server;
 
   /**
+   * The loader through which a handler finds the beans of a user's project. The threads of {@link
+   * HttpServer} inherit it on JDK 17, but not on JDK 25.
+   */
+  private final ClassLoader contextLoader = Thread.currentThread().getContextClassLoader();
+
+  /**
    * Starts a server.
    *
    * @param socket the address to listen on; port 0 stands for any free port
@@ -37,7 +43,8 @@ public final class WebServer implements AutoCloseable {
     server.start();
   }
 
-  private static void handle(HttpExchange exchange, HttpHandler handler) throws IOException {
+  private void handle(HttpExchange exchange, HttpHandler handler) throws IOException {
+    Thread.currentThread().setContextClassLoader(contextLoader);
     try (exchange) {
       exchange.getResponseHeaders().set("Cache-Control", "no-store");
       exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
