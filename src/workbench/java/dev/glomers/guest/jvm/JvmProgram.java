@@ -1,9 +1,9 @@
 package dev.glomers.guest.jvm;
 
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.ClassFiles;
 import dev.glomers.support.files.FileSnapshot;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
 /** A Java or Kotlin file with a {@code main} method, in a Maven or Gradle project. */
@@ -27,8 +26,6 @@ public final class JvmProgram {
 
   /** Matches the first line of a source file that starts itself, for example through JBang. */
   private static final Pattern SHEBANG = Pattern.compile("#!|//+usr/bin/env");
-
-  private static final int OFFSET_OF_MAJOR_VERSION = 6;
 
   private final Path source;
   private final String text;
@@ -72,11 +69,7 @@ public final class JvmProgram {
   public Launcher buildLauncher(List<String> arguments) throws IOException {
     JvmModule.Compiled compiled = module.compile(source);
     for (Path classFile : listClassFilesOfPackage(compiled.classPath())) {
-      ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(classFile));
-      // ASM refuses a version that it does not know, although the outline of a class never changes.
-      bytes.putShort(OFFSET_OF_MAJOR_VERSION, (short) Opcodes.V17);
-      ClassNode type = new ClassNode();
-      new ClassReader(bytes.array()).accept(type, ClassReader.SKIP_CODE);
+      ClassNode type = ClassFiles.parse(Files.readAllBytes(classFile), ClassReader.SKIP_CODE);
       if (String.valueOf(source.getFileName()).equals(type.sourceFile) && hasMainMethod(type)) {
         String name = type.name.replace('/', '.');
         return writeLauncher(compiled, name, arguments);

@@ -70,10 +70,9 @@ public final class Inspection {
       inspection.findScheduledMethods(code);
       inspection.findStatefulFields(code, loader);
       inspection.unreadFields = code.unreadInstanceFields();
-    } catch (IllegalArgumentException unknownVersion) {
+    } catch (IllegalArgumentException unknownFormat) {
       String description =
-          "the simulator cannot read the challenge's classes (%s); compile for an older Java release"
-              .formatted(unknownVersion.getMessage());
+          "the simulator cannot read the challenge's classes; compile for an older Java release";
       inspection.codeCaveats.add(new Caveat(description, /* withholdsVerdict= */ false));
     }
     return inspection;

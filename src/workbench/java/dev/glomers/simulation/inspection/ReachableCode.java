@@ -1,5 +1,6 @@
 package dev.glomers.simulation.inspection;
 
+import dev.glomers.support.files.ClassFiles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ final class ReachableCode {
   /**
    * Follows the code from all methods of some classes, which the loader must be able to see.
    *
-   * @throws IllegalArgumentException if a class file is of a version that ASM does not know
+   * @throws IllegalArgumentException if {@link ClassFiles} cannot parse a class
    */
   ReachableCode(List<Class<?>> roots, ClassLoader loader) {
     this.loader = loader;
@@ -218,12 +219,7 @@ final class ReachableCode {
 
   private Optional<ClassNode> parse(String className) {
     return UserClasses.read(className, loader)
-        .map(
-            classFile -> {
-              ClassNode type = new ClassNode();
-              new ClassReader(classFile).accept(type, ClassReader.SKIP_FRAMES);
-              return type;
-            });
+        .map(classFile -> ClassFiles.parse(classFile, ClassReader.SKIP_FRAMES));
   }
 
   private static String binaryName(String internalName) {

@@ -1,5 +1,6 @@
 package dev.glomers.simulation.injection.discovery;
 
+import dev.glomers.support.files.ClassFiles;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,13 +42,13 @@ public final class Constructors {
    * lack of line numbers tells that constructor from the user's own.
    */
   private static List<Constructor<?>> withLineNumbers(Class<?> type, List<Constructor<?>> all) {
-    ClassNode classFile = new ClassNode();
+    ClassNode classFile;
     try (InputStream in = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
       if (in == null) {
         return all;
       }
-      new ClassReader(in).accept(classFile, ClassReader.SKIP_FRAMES);
-    } catch (IllegalArgumentException unknownVersion) {
+      classFile = ClassFiles.parse(in.readAllBytes(), ClassReader.SKIP_FRAMES);
+    } catch (IllegalArgumentException unknownFormat) {
       return all; // The inspection of the challenge reports this as a caveat.
     } catch (IOException e) {
       throw new UncheckedIOException(e);
