@@ -29,6 +29,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -364,6 +365,15 @@ class QuickBuildTest {
     starter.replaceIn("pom.xml", text, replacement);
 
     assertNeedsFullBuild(reason);
+  }
+
+  /** {@code quarkus.md} names the first release that ASM does not know. */
+  @Test
+  @EnabledForJreRange(minVersion = 27)
+  void releaseThatIsNewerThanAsmRulesOutAQuickBuild() throws IOException {
+    starter.replaceIn("pom.xml", "release>17<", "release>27<");
+
+    assertNeedsFullBuild("an older maven.compiler.release");
   }
 
   private void assertNeedsFullBuild(String reason) {

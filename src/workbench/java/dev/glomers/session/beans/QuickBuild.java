@@ -79,7 +79,9 @@ public final class QuickBuild {
     try {
       classFiles.replaceAll((name, classFile) -> ClassRewriter.rewrite(classFile));
     } catch (IllegalArgumentException unknownVersion) {
-      throw new NotPossibleException("Glomers cannot read classes for Java " + pom.javaRelease());
+      throw new NotPossibleException(
+          "the quick build does not support Java %s; an older maven.compiler.release is faster"
+              .formatted(pom.javaRelease()));
     }
     List<Path> classPath = Stream.concat(Stream.of(project.resources()), jars.stream()).toList();
     return new ProjectClassLoader(project.root(), classFiles, classPath);
