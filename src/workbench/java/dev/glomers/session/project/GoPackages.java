@@ -16,13 +16,24 @@ import java.util.regex.Pattern;
 
 /** The Go packages of a project, as far as their text shows them. No {@code go} command runs. */
 final class GoPackages {
-  private static final Pattern MAIN_PACKAGE = Pattern.compile("(?m)^\\W?package main\\b");
-  private static final Pattern MAIN_FUNCTION = Pattern.compile("(?m)^func main\\(\\)");
+  private static final Pattern MAIN_PACKAGE = Pattern.compile("\\bpackage\\s+main\\b");
+  private static final Pattern MAIN_FUNCTION = Pattern.compile("\\bfunc\\s+main\\s*\\(\\s*\\)");
   private static final Pattern MODULE = Pattern.compile("(?m)^\\W?module\\s+\"?([^\\s\"]+)");
 
   /** Matches a line of an import declaration. Group 1 is the import path. */
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^\\s*(?:import\\s*\\(?\\s*)?(?:[\\w.]+\\s+)?\"([^\"\\s]+)\"");
+
+  /**
+   * Matches a comment, a string or a rune. They share one pattern, because each can contain the
+   * delimiters of the others. The groups repeat possessively, so that a long string cannot overflow
+   * the stack.
+   */
+  private static final Pattern COMMENT_OR_LITERAL =
+      Pattern.compile(
+          "//[^\\n]*|/\\*(?s:.*?)\\*/"
+              + "|`[^`]*`|\"(?:[^\"\\\\\\n]|\\\\.)*+\""
+              + "|'(?:[^'\\\\\\n]|\\\\.)*+'");
 
   private final Map<Path, List<Path>> filesByDirectory = new TreeMap<>();
   private final Map<String, Path> directoriesByModule = new HashMap<>();
@@ -64,7 +75,13 @@ final class GoPackages {
 
   private static boolean hasMainFunction(Path file) {
     String text = FileSnapshot.readStart(file);
-    return MAIN_PACKAGE.matcher(text).find() && MAIN_FUNCTION.matcher(text).find();
+    String code = COMMENT_OR_LITERAL.matcher(text).replaceAll(" ");
+    if (code.contains("`")) {
+      // A missing backquote, as in a struct tag, turns the following code into a string. The
+      // program must still be found, so that the user sees the compiler's error.
+      code = text;
+    }
+    return MAIN_PACKAGE.matcher(code).find() && MAIN_FUNCTION.matcher(code).find();
   }
 
   /** Returns the files of a program's own package. */
