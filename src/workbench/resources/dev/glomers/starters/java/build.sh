@@ -11,11 +11,18 @@ if ! cmp -s pom.xml "$lib/pom.xml"; then
   cp pom.xml "$lib"
 fi
 
+# The Java release is the last number that pom.xml gives as maven.compiler.release or as the compiler
+# plugin's release, or else 17. Comments, profiles and references to other properties do not count.
+release=$(LC_ALL=C tr -s '[:space:]' ' ' <pom.xml | LC_ALL=C sed -En \
+  -e 's#<!--(-?[^-])*-->##g' \
+  -e 's#<profiles>.*</profiles>##' \
+  -e 's#.*<(maven\.compiler\.)?release> *([0-9]+) *<.*#\2#p')
+
 # A new directory has no class of a source file that has been renamed or deleted.
 classes=$(mktemp -d target/classes.XXXXXX)
 trap 'rm -rf "$classes"' EXIT
 find src/main/java -name '*.java' -exec "${bin}javac" \
-  -J-XX:TieredStopAtLevel=1 -proc:none -encoding UTF-8 -g --release 17 \
+  -J-XX:TieredStopAtLevel=1 -proc:none -encoding UTF-8 -g --release "${release:-17}" \
   -cp "$lib/*" -d "$classes" {} +
 rm -rf target/classes
 mv "$classes" target/classes
