@@ -47,6 +47,7 @@ class GoPackagesTest {
         "package main\n/*\nfunc main() {}\n*/",
         "package main\n/*\n  func main() {}\n*/",
         "package main\n// func main() {}",
+        "package main\ntype body struct { Echo any `json:\"echo\" }\n// func main() {}",
         "package main\nconst sample = `\nfunc main() {}\n`",
         "package main\nconst sample = \"\\\" func main() {}\"",
         "package main\nfunc (s server) main() {}\nfunc mainLoop() {}",
@@ -82,6 +83,17 @@ class GoPackagesTest {
   @ValueSource(strings = {"type body struct { Echo any `json:\"echo\" }", "const a = \"b", "/* a"})
   void programWithAMissingDelimiterIsLeftToTheCompiler(String typo) throws IOException {
     assertIsProgram("package main\n" + typo + "\nfunc main() { print(\"a\", `b`) }");
+  }
+
+  @Test
+  void twoTagsThatLackABackquoteDoNotHideMain() throws IOException {
+    assertIsProgram(
+        """
+        package main
+        type request struct { Echo any `json:"echo" }
+        func main() {}
+        type reply struct { Echo any `json:"echo" }
+        """);
   }
 
   @Test

@@ -28,11 +28,15 @@ final class GoPackages {
    * Matches a comment, a string or a rune. They share one pattern, because each can contain the
    * delimiters of the others. The groups repeat possessively, so that a long string cannot overflow
    * the stack.
+   *
+   * <p>In valid Go, no word directly follows a string, so a backquote before a word ends no string.
+   * A struct tag that lacks a backquote thus does not hide the code up to the next tag, and the
+   * user gets the compiler's error.
    */
   private static final Pattern COMMENT_OR_LITERAL =
       Pattern.compile(
           "//[^\\n]*|/\\*(?s:.*?)\\*/"
-              + "|`[^`]*`|\"(?:[^\"\\\\\\n]|\\\\.)*+\""
+              + "|`[^`]*`(?!\\w)|\"(?:[^\"\\\\\\n]|\\\\.)*+\""
               + "|'(?:[^'\\\\\\n]|\\\\.)*+'");
 
   private final Map<Path, List<Path>> filesByDirectory = new TreeMap<>();
@@ -74,13 +78,7 @@ final class GoPackages {
   }
 
   private static boolean hasMainFunction(Path file) {
-    String text = FileSnapshot.readStart(file);
-    String code = COMMENT_OR_LITERAL.matcher(text).replaceAll(" ");
-    if (code.contains("`")) {
-      // A missing backquote, as in a struct tag, turns the following code into a string. The
-      // program must still be found, so that the user sees the compiler's error.
-      code = text;
-    }
+    String code = COMMENT_OR_LITERAL.matcher(FileSnapshot.readStart(file)).replaceAll(" ");
     return MAIN_PACKAGE.matcher(code).find() && MAIN_FUNCTION.matcher(code).find();
   }
 
