@@ -52,6 +52,7 @@ class JavaStarterBuildTest {
   @ValueSource(
       strings = {
         RELEASE_21,
+        RELEASE_21 + "<release>1</release>",
         "<maven.compiler.release>\r\n\t21\r\n</maven.compiler.release>",
         "<!-- " + RELEASE_17 + " -->" + RELEASE_21 + "<!-- long-term support, déjà vu -->",
         RELEASE_21 + "\n<!--\n" + RELEASE_17 + "\n-->"
@@ -69,14 +70,6 @@ class JavaStarterBuildTest {
       })
   void releaseIs17IfThePomHasNoNumber(String properties) throws Exception {
     assertThat(releaseAfterReplacing(RELEASE_17, properties)).isEqualTo("17");
-  }
-
-  @Test
-  void compilerPluginOverridesTheProperty() throws Exception {
-    String plugin = "<artifactId>maven-compiler-plugin</artifactId>";
-    String configuration = "<configuration><release>21</release></configuration>";
-
-    assertThat(releaseAfterReplacing(plugin, plugin + configuration)).isEqualTo("21");
   }
 
   @Test

@@ -11,12 +11,12 @@ if ! cmp -s pom.xml "$lib/pom.xml"; then
   cp pom.xml "$lib"
 fi
 
-# The Java release is the last number that pom.xml gives as maven.compiler.release or as the compiler
-# plugin's release, or else 17. Comments, profiles and references to other properties do not count.
+# The Java release is the number in the property maven.compiler.release of pom.xml, or else 17.
+# Comments, profiles, plugins' settings and references to other properties do not count.
 release=$(LC_ALL=C tr -s '[:space:]' ' ' <pom.xml | LC_ALL=C sed -En \
   -e 's#<!--(-?[^-])*-->##g' \
   -e 's#<profiles>.*</profiles>##' \
-  -e 's#.*<(maven\.compiler\.)?release> *([0-9]+) *<.*#\2#p')
+  -e 's#.*<maven\.compiler\.release> *([0-9]+) *<.*#\1#p')
 
 # A new directory has no class of a source file that has been renamed or deleted.
 classes=$(mktemp -d target/classes.XXXXXX)
