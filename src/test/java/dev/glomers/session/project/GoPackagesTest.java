@@ -82,7 +82,7 @@ class GoPackagesTest {
   @ParameterizedTest
   @ValueSource(strings = {"type body struct { Echo any `json:\"echo\" }", "const a = \"b", "/* a"})
   void programWithAMissingDelimiterIsLeftToTheCompiler(String typo) throws IOException {
-    assertIsProgram("package main\n" + typo + "\nfunc main() { print(\"a\", `b`) }");
+    assertIsProgram("package main\n" + typo + "\nfunc main() { print(\"a\", `{}`) }");
   }
 
   @Test

@@ -30,8 +30,7 @@ final class GoPackages {
    * the stack.
    *
    * <p>In valid Go, no word directly follows a string, so a backquote before a word ends no string.
-   * A struct tag that lacks a backquote thus does not hide the code up to the next tag, and the
-   * user gets the compiler's error.
+   * Two struct tags that each lack their closing backquote thus do not hide the code between them.
    */
   private static final Pattern COMMENT_OR_LITERAL =
       Pattern.compile(
@@ -78,8 +77,13 @@ final class GoPackages {
   }
 
   private static boolean hasMainFunction(Path file) {
-    String code = COMMENT_OR_LITERAL.matcher(FileSnapshot.readStart(file)).replaceAll(" ");
-    return MAIN_PACKAGE.matcher(code).find() && MAIN_FUNCTION.matcher(code).find();
+    String text = FileSnapshot.readStart(file);
+    String code = COMMENT_OR_LITERAL.matcher(text).replaceAll(" ");
+    // An unpaired backquote is a typo that can put main into a string. Such a program must still be
+    // found, so that the user gets the compiler's error.
+    boolean hasMainAndTypo = code.contains("`") && text.contains("\nfunc main()");
+    return MAIN_PACKAGE.matcher(code).find()
+        && (MAIN_FUNCTION.matcher(code).find() || hasMainAndTypo);
   }
 
   /** Returns the files of a program's own package. */
