@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Playwright;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.guest.GoNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ class OwnProgramIT {
   @Requires({Tool.GO, Tool.NODE})
   void controlsKeepOrNameAGoNode() throws Exception {
     assertThat(startGlomers("init", "go").waitFor()).isZero();
+    GoNodes.useStandInLibrary(project);
     open(startGlomers("watch", "1", "--go", "./cmd/echo"));
 
     useEveryControl("Yours: echo", List.of("Textbook", "Tuned"));

@@ -6,9 +6,7 @@ import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.session.project.Starter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -61,12 +59,7 @@ class FirstScreenIT extends LauncherFixture {
   @Requires(Tool.GO)
   void go() throws Exception {
     Path project = write(Starter.GO);
-    // Our stand-in for Maelstrom's library needs no download.
-    Path library = GoNodes.SOURCE.resolve("library/maelstrom").toAbsolutePath();
-    Files.writeString(
-        project.resolve("go.mod"),
-        "replace github.com/jepsen-io/maelstrom/demo/go => \"%s\"\n".formatted(library),
-        StandardOpenOption.APPEND);
+    GoNodes.useStandInLibrary(project);
 
     assertFirstCheckFits(project, "cmd/echo");
   }
