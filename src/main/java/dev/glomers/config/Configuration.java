@@ -58,9 +58,10 @@ public final class Configuration {
     return RequiredProperties.omitIncompleteMappings(builder, this::buildUnvalidated);
   }
 
-  /** Adds the sources, the interceptor and the translation of deprecated names to a builder. */
+  /** Adds the sources, the interceptors and the translation of deprecated names to a builder. */
   public SmallRyeConfigBuilder addSourcesTo(SmallRyeConfigBuilder builder) {
-    return LegacyProperties.addTo(builder).withSources(sources).withInterceptors(interceptor);
+    builder.withInterceptors(interceptor, new MissingUnitInterceptor());
+    return LegacyProperties.addTo(builder).withSources(sources);
   }
 
   private SmallRyeConfig buildUnvalidated() {

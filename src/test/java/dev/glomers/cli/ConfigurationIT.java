@@ -212,6 +212,14 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  void nodeSaysOnceThatADurationWithoutAUnitMeansSeconds() throws Exception {
+    Map<String, String> variable = Map.of("GLOMERS_GOSSIP_INTERVAL", "200");
+    Result result = run(variable, INIT + ECHO, node("1-echo").toString());
+    assertEchoes(result);
+    assertThat(result.err()).contains("gossip.interval=200 means 200 seconds").hasLineCount(1);
+  }
+
+  @Test
   void nodeThatRejectsAMisspelledPropertySuggestsTheRightName() throws Exception {
     Result result = run(Map.of(), "", node("1-echo").toString(), "-Dglomers.gossip.gard=1s");
     assertThat(result.err()).contains("glomers.gossip.guard?").hasLineCount(1);

@@ -1,0 +1,145 @@
+package dev.glomers.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.gossip.GossipConfig;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.support.index.ClassIndex;
+import io.smallrye.config.ConfigMappings;
+import io.smallrye.config.PropertiesConfigSource;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationTarget;
+import org.jboss.jandex.Type;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A process prints each notice only once, so no two tests here use the same setting. */
+@Isolated("replaces stderr")
+class MissingUnitInterceptorTest {
+  private static final String INTERVAL = "glomers.gossip.interval";
+
+  @Test
+  void durationWithoutAUnitGetsOneNoticeAndStillMeansSeconds() {
+    Part part = partWith(Map.of(INTERVAL, "201"));
+
+    assertThat(noticesOf(part::settings))
+        .containsExactly(
+            "glomers: glomers.gossip.interval=201 means 201 seconds; write 201ms or 201s");
+    assertThat(part.config(GossipConfig.class).interval()).isEqualTo(Duration.ofSeconds(201));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "glomers.gossip.guard, '202 ', =202 means 202 seconds;",
+    "glomers.gossip.guard, ${unset:203}, =203 means 203 seconds;",
+    "glomers.gossip.guard, 1, =1 means 1 second;",
+    // The default of short-interval copies this value.
+    "glomers.consensus.interval, 204, =204 means 204 seconds;"
+  })
+  void noticeNamesThePropertyThatWasSet(String name, String value, String meaning) {
+    assertThat(noticesOf(partWith(Map.of(name, value))::settings))
+        .singleElement()
+        .asString()
+        .contains(name + meaning);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "glomers.gossip.interval, 0",
+    "glomers.gossip.interval, 205ms",
+    "%3e-broadcast.glomers.gossip.interval, 206",
+    "glomers.part.nemesis-interval, 207",
+    "glomers.consensus.snapshot-bytes, 208"
+  })
+  void otherSettingGetsNoNotice(String name, String value) {
+    assertThat(noticesOf(partWith(Map.of(name, value))::settings)).isEmpty();
+  }
+
+  @Test
+  void propertyOfAUserGetsNoNoticeBecauseItMayBeAPlainNumber() {
+    String name = "glomers.mine.timeout";
+    Configuration configuration =
+        new Configuration(
+            List.of(new PropertiesConfigSource(Map.of(name, "209"), "mine")),
+            (context, property) -> context.proceed(property),
+            Set::of);
+
+    assertThat(noticesOf(() -> assertThat(configuration.readUnvalidated(name)).contains("209")))
+        .isEmpty();
+  }
+
+  @Test
+  void everyDeclaredDurationOutsideTheTestPropertiesGetsTheNotice() {
+    Set<String> names = declaredDurations();
+    names.removeIf(name -> !name.startsWith("glomers.") || name.startsWith("glomers.part."));
+
+    assertThat(names)
+        .contains("glomers.drain-timeout", "glomers.textbook.retry-delay")
+        .allSatisfy(
+            name ->
+                assertThat(noticesOf(partWith(Map.of(name, "210"))::settings))
+                    .singleElement()
+                    .asString()
+                    .contains(name + "=210 means"));
+  }
+
+  private static Set<String> declaredDurations() {
+    Set<String> names = new TreeSet<>();
+    for (ConfigMappings.ConfigClass mapping : DeclaredProperties.mappings()) {
+      ConfigMappings.getProperties(mapping)
+          .forEach(
+              (name, property) -> {
+                if (isDuration(property.getMethod().getGenericReturnType().getTypeName())) {
+                  names.add(name);
+                }
+              });
+    }
+    for (AnnotationInstance usage : ClassIndex.index().getAnnotations(ConfigProperty.class)) {
+      if (usage.value("name") != null && isDuration(typeOf(usage.target()).toString())) {
+        names.add(usage.value("name").asString());
+      }
+    }
+    return names;
+  }
+
+  private static Type typeOf(AnnotationTarget target) {
+    return switch (target.kind()) {
+      case FIELD -> target.asField().type();
+      case METHOD -> target.asMethod().returnType();
+      case RECORD_COMPONENT -> target.asRecordComponent().type();
+      default -> target.asMethodParameter().type();
+    };
+  }
+
+  private static boolean isDuration(String typeName) {
+    return typeName.contains(Duration.class.getName());
+  }
+
+  private static Part partWith(Map<String, String> properties) {
+    return Parts.find().get("3d-broadcast").with(properties);
+  }
+
+  private static List<String> noticesOf(Runnable action) {
+    PrintStream original = System.err;
+    ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(stderr, true, UTF_8));
+    try {
+      action.run();
+    } finally {
+      System.setErr(original);
+    }
+    return stderr.toString(UTF_8).lines().toList();
+  }
+}
