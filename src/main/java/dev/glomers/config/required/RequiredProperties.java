@@ -90,7 +90,7 @@ public final class RequiredProperties {
   private static String reword(String problem, Config config) {
     Matcher missing = Pattern.compile("SRCFG00014: The config property (\\S+) ").matcher(problem);
     if (!missing.find()) {
-      return ErrorReport.withoutErrorCodes(problem);
+      return ErrorReport.rewordConfigProblem(problem);
     }
     String file = config.getOptionalValue(FILE_TO_EDIT, String.class).orElse(FileNames.SHARED);
     return "the required property %s is not set; add it to %s".formatted(missing.group(1), file);

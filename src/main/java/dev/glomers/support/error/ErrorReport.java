@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +20,16 @@ import java.util.stream.Stream;
 public final class ErrorReport {
   /** Matches SmallRye Config's message about an unknown property, with its name and its source. */
   private static final String UNKNOWN_PROPERTY = "(\\S+) in (.*) does not map to any root";
+
+  /**
+   * Matches SmallRye Config's message about a malformed value. The groups are the property's name,
+   * the quoted value and the converter's reason.
+   */
+  private static final Pattern MALFORMED_VALUE =
+      Pattern.compile("(?s)The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)");
+
+  /** Matches SmallRye Config's two messages about an empty or blank value, with the name. */
+  private static final String EMPTY_VALUE = "(?s)The config property (\\S+) .* Converter.*";
 
   private ErrorReport() {}
 
@@ -69,19 +81,36 @@ public final class ErrorReport {
   }
 
   private static String describeProblems(ConfigValidationException invalid) {
-    String problems =
-        IntStream.range(0, invalid.getProblemCount())
-            .mapToObj(i -> invalid.getProblem(i).getMessage())
-            .map(
-                problem ->
-                    problem.replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2"))
-            .distinct()
-            .collect(Collectors.joining("; "));
-    return withoutErrorCodes(problems);
+    return IntStream.range(0, invalid.getProblemCount())
+        .mapToObj(i -> rewordConfigProblem(invalid.getProblem(i).getMessage()))
+        .distinct()
+        .collect(Collectors.joining("; "));
   }
 
-  /** Removes the exception class names and error codes from a message of SmallRye Config. */
-  public static String withoutErrorCodes(String message) {
-    return message.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
+  /**
+   * Rewords one message of SmallRye Config for a user. A message of an unknown form only loses its
+   * exception class names and error codes.
+   */
+  public static String rewordConfigProblem(String problem) {
+    String text = problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
+    Matcher match = MALFORMED_VALUE.matcher(text);
+    if (match.matches()) {
+      return match.group(1) + ": cannot read " + match.group(2) + ": " + adviceFor(match.group(3));
+    }
+    return text.replaceFirst(EMPTY_VALUE, "$1: the value is missing")
+        .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");
+  }
+
+  /** Turns a converter's reason into a way to write the value. An unknown reason stays as it is. */
+  private static String adviceFor(String reason) {
+    if (reason.contains(", allowed values: ")) {
+      return reason.replaceFirst("(?s).*, allowed values:", "choose one of").replace(",", ", ");
+    }
+    return reason
+        .replaceFirst(
+            "(?s)^Invalid duration.*",
+            "write whole milliseconds such as 335ms, or seconds such as 3.6s")
+        .replaceFirst("(?s)^Expected (an integer|a long) value.*", "write an integer such as 500")
+        .replaceFirst("(?s)^Expected a (double|float) value.*", "write a number such as 2.5");
   }
 }

@@ -1,12 +1,25 @@
 package dev.glomers.support.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ErrorReportTest {
+  private static final String DURATION_ADVICE =
+      "write whole milliseconds such as 335ms, or seconds such as 3.6s";
+
   @Test
   void typeMarksAMistakeOfTheUserEvenAsACause() {
     String message = "any wording";
@@ -31,5 +44,66 @@ class ErrorReportTest {
   void anyOtherExceptionIsABug() {
     assertThat(ErrorReport.userMessage(new IllegalArgumentException("bad glomers.size"))).isEmpty();
     assertThat(ErrorReport.userMessage(new IllegalStateException())).isEmpty();
+  }
+
+  /** The messages come from the real library, so this test notices when their wording changes. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "gossip.interval | 200 ms | " + DURATION_ADVICE,
+        "gossip.interval | 335.5ms | " + DURATION_ADVICE,
+        "gossip.interval | 335ms # faster | " + DURATION_ADVICE,
+        "gossip.interval | \"$1\" | " + DURATION_ADVICE,
+        "gossip.topology | tree,ring | choose one of star, mesh",
+        "kafka.max-poll-entries | 1.5 | write an integer such as 500",
+        "kafka.offset-block | 1k | write an integer such as 500",
+        "part.limit.msgs-per-op | 1,5 | write a number such as 2.5"
+      })
+  void malformedValueGetsAWayToWriteIt(String name, String value, String advice) {
+    assertThat(messageFor(Map.of("glomers." + name, value)))
+        .isEqualTo("glomers.%s: cannot read \"%s\": %s", name, value, advice);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " "})
+  void emptyValueIsCalledMissing(String value) {
+    assertThat(messageFor(Map.of("glomers.gossip.interval", value)))
+        .isEqualTo("glomers.gossip.interval: the value is missing");
+  }
+
+  @Test
+  void eachOfSeveralProblemsIsReworded() {
+    String message =
+        messageFor(Map.of("glomers.gossip.interval", "fast", "glomers.gossip.guard", ""));
+
+    assertThat(message.split("; ", -1))
+        .containsExactlyInAnyOrder(
+            "glomers.gossip.interval: cannot read \"fast\": " + DURATION_ADVICE,
+            "glomers.gossip.guard: the value is missing");
+  }
+
+  @Test
+  void malformedValueOfAnInjectedPropertyIsRewordedToo() {
+    String name = "glomers.textbook.retry-delay";
+    Part part = partWith(Map.of(name, "fast"));
+
+    assertThatThrownBy(() -> part.property(name, Duration.class, ConfigProperty.UNCONFIGURED_VALUE))
+        .hasMessage(name + ": cannot read \"fast\": " + DURATION_ADVICE);
+  }
+
+  @Test
+  void problemOfAnUnknownFormLosesOnlyItsClassNameAndCode() {
+    assertThat(messageFor(Map.of("glomers.gossip.interval", "${unset}")))
+        .isEqualTo("Could not expand value unset in property glomers.gossip.interval");
+  }
+
+  private static String messageFor(Map<String, String> properties) {
+    Throwable failure = catchThrowable(partWith(properties)::configuration);
+    return ErrorReport.userMessage(failure).orElseThrow();
+  }
+
+  private static Part partWith(Map<String, String> properties) {
+    return Parts.find().get("3d-broadcast").with(properties);
   }
 }
