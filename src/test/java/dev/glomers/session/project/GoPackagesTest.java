@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which Go files count as programs. */
 class GoPackagesTest {
+  private static final String MAIN = "package main\nfunc main() {}";
+  private static final String IGNORED_MAIN = "//go:build ignore\n\n" + MAIN;
+
   @TempDir Path directory;
 
   private Path write(String name, String text) throws IOException {
@@ -102,5 +105,86 @@ class GoPackagesTest {
     Path counter = write("counter.go", "package main\nfunc main () {}");
 
     assertThat(programsAmong(echo, counter)).containsExactly(echo, counter);
+  }
+
+  /** A search that does not match the truncated string takes quadratic time, and finds its text. */
+  @Test
+  void stringThatIsTooLongToReadWholeIsStillAString() throws IOException {
+    String text =
+        "package main\nconst sample = \"func main() {}%s\"".formatted("x".repeat(2 << 20));
+
+    assertThat(programsAmong(write("samples.go", text))).isEmpty();
+  }
+
+  @Test
+  void fileWhoseNameBeginsWithAnUnderscoreIsSkipped() throws IOException {
+    assertThat(programsAmong(writePackageAnd(write("_first.go", MAIN)))).containsExactly(directory);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "//go:build ignore\n\n",
+        "//go:build ignore\n// +build ignore\n\n",
+        "\uFEFF//go:build ignore\r\n\r\n",
+        "  //go:build  ignore \n",
+        "// Copyright\n\n/* A license\n of two lines */\n//go:build ignore\n\n"
+      })
+  void ignoredMainFileIsAProgramBesideThePackage(String header) throws IOException {
+    Path generator = write("generate.go", header + MAIN);
+
+    assertThat(programsAmong(writePackageAnd(generator))).containsExactly(directory, generator);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "//go:build !ignore\n\n" + MAIN,
+        "//go:build ignore || linux\n\n" + MAIN,
+        "/*\n//go:build ignore\n*/\n" + MAIN,
+        MAIN + "\nconst header = `\n//go:build ignore\n`"
+      })
+  void textThatOnlyResemblesTheConstraintIgnoresNoFile(String text) throws IOException {
+    Path counter = write("counter.go", text);
+
+    assertThat(programsAmong(writePackageAnd(counter)))
+        .containsExactly(directory.resolve("main.go"), counter);
+  }
+
+  /** The package may be a tool, which must not count as a node because of the ignored file. */
+  @Test
+  void ignoredProgramIsNoFileOfThePackage() throws IOException {
+    GoPackages packages = new GoPackages(List.of(writePackageAnd(write("echo.go", IGNORED_MAIN))));
+
+    assertThat(packages.filesOf(directory))
+        .containsExactly(directory.resolve("main.go"), directory.resolve("names.go"));
+  }
+
+  @Test
+  void mainFileWithoutOtherFilesKeepsItsNameBesideAnIgnoredOne() throws IOException {
+    Path module = write("go.mod", "module example.org/node");
+    Path echo = write("echo.go", MAIN);
+    Path counter = write("counter.go", IGNORED_MAIN);
+
+    assertThat(programsAmong(module, echo, counter)).containsExactly(echo, counter);
+  }
+
+  @Test
+  void mainFilesOutsideAModuleStaySeparatePrograms() throws IOException {
+    Path echo = write("echo.go", MAIN);
+    Path generator = write("generate.go", IGNORED_MAIN);
+
+    assertThat(programsAmong(echo, generator, write("doc.go", "package main")))
+        .containsExactly(echo, generator);
+  }
+
+  /** Writes a module with a main package of two files, and lists them with a further file. */
+  private Path[] writePackageAnd(Path furtherFile) throws IOException {
+    return new Path[] {
+      write("go.mod", "module example.org/node"),
+      write("main.go", MAIN),
+      write("names.go", "package main"),
+      furtherFile
+    };
   }
 }

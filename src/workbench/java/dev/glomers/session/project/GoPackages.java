@@ -27,7 +27,9 @@ final class GoPackages {
   /**
    * Matches a comment, a string or a rune. They share one pattern, because each can contain the
    * delimiters of the others. The groups repeat possessively, so that a long string cannot overflow
-   * the stack.
+   * the stack. A closing quote is optional, because only the start of a large file is read. If a
+   * truncated string did not match, the search would start again at each escaped quote in it, which
+   * takes quadratic time.
    *
    * <p>In valid Go, no word directly follows a string, so a backquote before a word ends no string.
    * Two struct tags that each lack their closing backquote thus do not hide the code between them.
@@ -35,16 +37,24 @@ final class GoPackages {
   private static final Pattern COMMENT_OR_LITERAL =
       Pattern.compile(
           "//[^\\n]*|/\\*(?s:.*?)\\*/"
-              + "|`[^`]*`(?!\\w)|\"(?:[^\"\\\\\\n]|\\\\.)*+\""
-              + "|'(?:[^'\\\\\\n]|\\\\.)*+'");
+              + "|`[^`]*`(?!\\w)|\"(?:[^\"\\\\\\n]|\\\\.)*+\"?"
+              + "|'(?:[^'\\\\\\n]|\\\\.)*+'?");
+
+  /** Matches {@code //go:build ignore} where Go heeds it: after nothing but comments and spaces. */
+  private static final Pattern IGNORE_CONSTRAINT =
+      Pattern.compile(
+          "(?:[\\uFEFF\\s]|//(?!go:build).*|/\\*(?s:.*?)\\*/)*+//go:build\\h+ignore\\h*\\R");
 
   private final Map<Path, List<Path>> filesByDirectory = new TreeMap<>();
   private final Map<String, Path> directoriesByModule = new HashMap<>();
+  private final List<Path> programs = new ArrayList<>();
 
   GoPackages(List<Path> projectFiles) {
     for (Path file : projectFiles) {
       Path directory = file.resolveSibling("");
-      if (file.toString().endsWith(".go") && !file.toString().endsWith("_test.go")) {
+      String name = ProjectFiles.nameOf(file);
+      // Go builds no file whose name begins with an underscore.
+      if (name.endsWith(".go") && !name.endsWith("_test.go") && !name.startsWith("_")) {
         filesByDirectory.computeIfAbsent(directory, unused -> new ArrayList<>()).add(file);
       } else if (file.endsWith("go.mod")) {
         Matcher module = MODULE.matcher(FileSnapshot.readStart(file));
@@ -53,22 +63,39 @@ final class GoPackages {
         }
       }
     }
+    filesByDirectory.forEach(this::addPrograms);
   }
 
   /**
-   * Returns the directories of the main packages. If several files of a directory have a main
-   * function, each of these files is a program of its own, and is returned instead. The same holds
+   * Adds the programs of one directory. A directory with one main function is a program. If several
+   * files have a main function, each of these files is a program of its own instead. The same holds
    * for a lone file outside a module, where Go builds no directory.
+   *
+   * <p>A main file with {@code //go:build ignore}, such as a generator, must not split a package of
+   * several files, because they do not compile alone. That file leaves the package, and stays a
+   * program of its own. No other build constraint is evaluated.
    */
+  private void addPrograms(Path directory, List<Path> files) {
+    List<Path> mainFiles = files.stream().filter(GoPackages::hasMainFunction).toList();
+    List<Path> ignored = mainFiles.stream().filter(GoPackages::isIgnored).toList();
+    boolean hasOtherFiles = files.size() > mainFiles.size();
+    if (mainFiles.size() - ignored.size() == 1 && hasOtherFiles && isInModule(directory)) {
+      files.removeAll(ignored);
+      programs.add(directory);
+      programs.addAll(ignored);
+    } else {
+      boolean isPackage = mainFiles.size() == 1 && (hasOtherFiles || isInModule(directory));
+      programs.addAll(isPackage ? List.of(directory) : mainFiles);
+    }
+  }
+
+  /** Returns the directories of the main packages, and the files that are programs of their own. */
   List<Path> programs() {
-    List<Path> programs = new ArrayList<>();
-    filesByDirectory.forEach(
-        (directory, files) -> {
-          List<Path> mainFiles = files.stream().filter(GoPackages::hasMainFunction).toList();
-          boolean isPackage = mainFiles.size() == 1 && (files.size() > 1 || isInModule(directory));
-          programs.addAll(isPackage ? List.of(directory) : mainFiles);
-        });
-    return programs;
+    return List.copyOf(programs);
+  }
+
+  private static boolean isIgnored(Path file) {
+    return IGNORE_CONSTRAINT.matcher(FileSnapshot.readStart(file)).lookingAt();
   }
 
   static boolean isInModule(Path path) {
