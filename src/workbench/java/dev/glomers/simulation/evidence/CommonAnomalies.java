@@ -143,7 +143,7 @@ public final class CommonAnomalies {
           .basis(
               new Requirement(
                   Source.maelstromCode("checker.clj"),
-                  "Be totally available where the test asks for it: every request must"
+                  "Be as available as the test asks: the required share of the requests must"
                       + " succeed."))
           .possibleOnlyIf(test -> test.share() > 0)
           .checkedByMaelstrom()
