@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which Go files count as programs. */
 class GoPackagesTest {
   private static final String MAIN = "package main\nfunc main() {}";
+  private static final String HELPER = "package main\nconst name = 1";
   private static final String IGNORED_MAIN = "//go:build ignore\n\n" + MAIN;
 
   @TempDir Path directory;
@@ -107,7 +108,7 @@ class GoPackagesTest {
     assertThat(programsAmong(echo, counter)).containsExactly(echo, counter);
   }
 
-  /** A search that does not match the truncated string takes quadratic time, and finds its text. */
+  /** If the truncated string were taken for code, each quote in it would start a slow search. */
   @Test
   void stringThatIsTooLongToReadWholeIsStillAString() throws IOException {
     String text =
@@ -160,13 +161,19 @@ class GoPackagesTest {
         .containsExactly(directory.resolve("main.go"), directory.resolve("names.go"));
   }
 
-  @Test
-  void mainFileWithoutOtherFilesKeepsItsNameBesideAnIgnoredOne() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "// The type of each reply ends in _ok.\npackage main",
+        "//go:build tools\n\npackage main\nimport _ \"example.org/linter\""
+      })
+  void mainFileWithoutHelpersKeepsItsNameBesideAnIgnoredOne(String noCode) throws IOException {
     Path module = write("go.mod", "module example.org/node");
     Path echo = write("echo.go", MAIN);
-    Path counter = write("counter.go", IGNORED_MAIN);
+    Path draft = write("echo_old.go", IGNORED_MAIN);
 
-    assertThat(programsAmong(module, echo, counter)).containsExactly(echo, counter);
+    assertThat(programsAmong(module, echo, draft, write("doc.go", noCode)))
+        .containsExactly(echo, draft);
   }
 
   @Test
@@ -174,7 +181,7 @@ class GoPackagesTest {
     Path echo = write("echo.go", MAIN);
     Path generator = write("generate.go", IGNORED_MAIN);
 
-    assertThat(programsAmong(echo, generator, write("doc.go", "package main")))
+    assertThat(programsAmong(echo, generator, write("names.go", HELPER)))
         .containsExactly(echo, generator);
   }
 
@@ -183,7 +190,7 @@ class GoPackagesTest {
     return new Path[] {
       write("go.mod", "module example.org/node"),
       write("main.go", MAIN),
-      write("names.go", "package main"),
+      write("names.go", HELPER),
       furtherFile
     };
   }

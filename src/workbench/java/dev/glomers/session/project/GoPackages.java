@@ -52,9 +52,8 @@ final class GoPackages {
   GoPackages(List<Path> projectFiles) {
     for (Path file : projectFiles) {
       Path directory = file.resolveSibling("");
-      String name = ProjectFiles.nameOf(file);
-      // Go builds no file whose name begins with an underscore.
-      if (name.endsWith(".go") && !name.endsWith("_test.go") && !name.startsWith("_")) {
+      // Go builds no test into a program, and no file whose name begins with an underscore.
+      if (ProjectFiles.nameOf(file).matches("[^_].*(?<!_test)\\.go")) {
         filesByDirectory.computeIfAbsent(directory, unused -> new ArrayList<>()).add(file);
       } else if (file.endsWith("go.mod")) {
         Matcher module = MODULE.matcher(FileSnapshot.readStart(file));
@@ -68,30 +67,36 @@ final class GoPackages {
 
   /**
    * Adds the programs of one directory. A directory with one main function is a program. If several
-   * files have a main function, each of these files is a program of its own instead. The same holds
-   * for a lone file outside a module, where Go builds no directory.
+   * files have a main function, each of these files is a program of its own instead. A lone file
+   * outside a module is a program of its own too, because Go builds no directory there.
    *
-   * <p>A main file with {@code //go:build ignore}, such as a generator, must not split a package of
-   * several files, because they do not compile alone. That file leaves the package, and stays a
-   * program of its own. No other build constraint is evaluated.
+   * <p>A main file with {@code //go:build ignore}, such as a generator, must not separate the
+   * package's own main file from its helpers. The ignored file then leaves the package, and stays a
+   * program of its own. Without helpers, the files stay separate programs, because their names may
+   * tell their parts. No other build constraint is evaluated.
    */
   private void addPrograms(Path directory, List<Path> files) {
-    List<Path> mainFiles = files.stream().filter(GoPackages::hasMainFunction).toList();
-    List<Path> ignored = mainFiles.stream().filter(GoPackages::isIgnored).toList();
-    boolean hasOtherFiles = files.size() > mainFiles.size();
-    if (mainFiles.size() - ignored.size() == 1 && hasOtherFiles && isInModule(directory)) {
+    List<Path> mains = files.stream().filter(GoPackages::hasMainFunction).toList();
+    List<Path> ignored = mains.stream().filter(GoPackages::isIgnored).toList();
+    boolean hasHelpers = files.stream().anyMatch(file -> !mains.contains(file) && hasCode(file));
+    if (mains.size() - ignored.size() == 1 && hasHelpers && isInModule(directory)) {
       files.removeAll(ignored);
       programs.add(directory);
       programs.addAll(ignored);
     } else {
-      boolean isPackage = mainFiles.size() == 1 && (hasOtherFiles || isInModule(directory));
-      programs.addAll(isPackage ? List.of(directory) : mainFiles);
+      boolean isPackage = mains.size() == 1 && (files.size() > 1 || isInModule(directory));
+      programs.addAll(isPackage ? List.of(directory) : mains);
     }
   }
 
   /** Returns the directories of the main packages, and the files that are programs of their own. */
   List<Path> programs() {
     return List.copyOf(programs);
+  }
+
+  /** Returns whether a file declares anything, unlike a {@code doc.go} or a {@code tools.go}. */
+  private static boolean hasCode(Path file) {
+    return FileSnapshot.readStart(file).matches("(?sm).*^\\h*(func|type|var|const)\\b.*");
   }
 
   private static boolean isIgnored(Path file) {
