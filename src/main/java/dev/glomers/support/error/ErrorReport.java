@@ -107,9 +107,7 @@ public final class ErrorReport {
       return reason.replaceFirst("(?s).*, allowed values:", "choose one of").replace(",", ", ");
     }
     return reason
-        .replaceFirst(
-            "(?s)^Invalid duration.*",
-            "write whole milliseconds such as 335ms, or seconds such as 3.6s")
+        .replaceFirst("^Invalid duration.*", "write seconds (3.6s) or whole milliseconds (335ms)")
         .replaceFirst("(?s)^Expected (an integer|a long) value.*", "write an integer such as 500")
         .replaceFirst("(?s)^Expected a (double|float) value.*", "write a number such as 2.5");
   }

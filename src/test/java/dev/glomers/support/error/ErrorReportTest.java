@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ErrorReportTest {
   private static final String DURATION_ADVICE =
-      "write whole milliseconds such as 335ms, or seconds such as 3.6s";
+      "write seconds (3.6s) or whole milliseconds (335ms)";
 
   @Test
   void typeMarksAMistakeOfTheUserEvenAsACause() {
