@@ -26,10 +26,10 @@ public final class ErrorReport {
    * the quoted value and the converter's reason.
    */
   private static final Pattern MALFORMED_VALUE =
-      Pattern.compile("(?s)The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)");
+      Pattern.compile("The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)");
 
   /** Matches SmallRye Config's two messages about an empty or blank value, with the name. */
-  private static final String EMPTY_VALUE = "(?s)The config property (\\S+) .* Converter.*";
+  private static final String EMPTY_VALUE = "The config property (\\S+) .* Converter.*";
 
   private ErrorReport() {}
 
@@ -89,10 +89,10 @@ public final class ErrorReport {
 
   /**
    * Rewords one message of SmallRye Config for a user. A message of an unknown form only loses its
-   * exception class names and error codes.
+   * exception class names, error codes and line breaks.
    */
   public static String rewordConfigProblem(String problem) {
-    String text = problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
+    String text = problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "").replaceAll("\\R", " ");
     Matcher match = MALFORMED_VALUE.matcher(text);
     if (match.matches()) {
       return match.group(1) + ": cannot read " + match.group(2) + ": " + adviceFor(match.group(3));
@@ -104,11 +104,11 @@ public final class ErrorReport {
   /** Turns a converter's reason into a way to write the value. An unknown reason stays as it is. */
   private static String adviceFor(String reason) {
     if (reason.contains(", allowed values: ")) {
-      return reason.replaceFirst("(?s).*, allowed values:", "choose one of").replace(",", ", ");
+      return reason.replaceFirst(".*, allowed values:", "choose one of").replace(",", ", ");
     }
     return reason
         .replaceFirst("^Invalid duration.*", "write seconds (3.6s) or whole milliseconds (335ms)")
-        .replaceFirst("(?s)^Expected (an integer|a long) value.*", "write an integer such as 500")
-        .replaceFirst("(?s)^Expected a (double|float) value.*", "write a number such as 2.5");
+        .replaceFirst("^Expected (an integer|a long) value.*", "write an integer such as 500")
+        .replaceFirst("^Expected a (double|float) value.*", "write a number such as 2.5");
   }
 }

@@ -165,14 +165,16 @@ class GoPackagesTest {
   @ValueSource(
       strings = {
         "// The type of each reply ends in _ok.\npackage main",
+        "/*\nThe reply has the\ntype echo_ok.\n*/\npackage main",
+        "//go:build ignore\n\n" + HELPER,
         "//go:build tools\n\npackage main\nimport _ \"example.org/linter\""
       })
-  void mainFileWithoutHelpersKeepsItsNameBesideAnIgnoredOne(String noCode) throws IOException {
+  void mainFileWithoutHelpersKeepsItsNameBesideAnIgnoredOne(String other) throws IOException {
     Path module = write("go.mod", "module example.org/node");
     Path echo = write("echo.go", MAIN);
     Path draft = write("echo_old.go", IGNORED_MAIN);
 
-    assertThat(programsAmong(module, echo, draft, write("doc.go", noCode)))
+    assertThat(programsAmong(module, echo, draft, write("other.go", other)))
         .containsExactly(echo, draft);
   }
 

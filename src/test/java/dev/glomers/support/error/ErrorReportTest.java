@@ -73,6 +73,12 @@ class ErrorReportTest {
   }
 
   @Test
+  void valueOfSeveralLinesStaysOutOfTheAdvice() {
+    assertThat(messageFor(Map.of("glomers.gossip.interval", "fast\nslow")))
+        .endsWith(DURATION_ADVICE);
+  }
+
+  @Test
   void eachOfSeveralProblemsIsReworded() {
     String message =
         messageFor(Map.of("glomers.gossip.interval", "fast", "glomers.gossip.guard", ""));

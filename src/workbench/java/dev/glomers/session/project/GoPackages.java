@@ -40,10 +40,9 @@ final class GoPackages {
               + "|`[^`]*`(?!\\w)|\"(?:[^\"\\\\\\n]|\\\\.)*+\"?"
               + "|'(?:[^'\\\\\\n]|\\\\.)*+'?");
 
-  /** Matches {@code //go:build ignore} where Go heeds it: after nothing but comments and spaces. */
-  private static final Pattern IGNORE_CONSTRAINT =
-      Pattern.compile(
-          "(?:[\\uFEFF\\s]|//(?!go:build).*|/\\*(?s:.*?)\\*/)*+//go:build\\h+ignore\\h*\\R");
+  /** Matches a file that has {@code //go:build ignore} after nothing but comments and spaces. */
+  private static final String IGNORED_FILE =
+      "(?:[\\uFEFF\\s]|//(?!go:build).*|/\\*(?s:.*?)\\*/)*+//go:build\\h+ignore\\h*\\R(?s:.*)";
 
   private final Map<Path, List<Path>> filesByDirectory = new TreeMap<>();
   private final Map<String, Path> directoriesByModule = new HashMap<>();
@@ -72,13 +71,13 @@ final class GoPackages {
    *
    * <p>A main file with {@code //go:build ignore}, such as a generator, must not separate the
    * package's own main file from its helpers. The ignored file then leaves the package, and stays a
-   * program of its own. Without helpers, the files stay separate programs, because their names may
-   * tell their parts. No other build constraint is evaluated.
+   * program of its own. Without helpers, the files stay separate programs, because a file's name
+   * may say which part it solves. No other build constraint is evaluated.
    */
   private void addPrograms(Path directory, List<Path> files) {
     List<Path> mains = files.stream().filter(GoPackages::hasMainFunction).toList();
     List<Path> ignored = mains.stream().filter(GoPackages::isIgnored).toList();
-    boolean hasHelpers = files.stream().anyMatch(file -> !mains.contains(file) && hasCode(file));
+    boolean hasHelpers = files.stream().anyMatch(file -> !mains.contains(file) && isHelper(file));
     if (mains.size() - ignored.size() == 1 && hasHelpers && isInModule(directory)) {
       files.removeAll(ignored);
       programs.add(directory);
@@ -94,13 +93,14 @@ final class GoPackages {
     return List.copyOf(programs);
   }
 
-  /** Returns whether a file declares anything, unlike a {@code doc.go} or a {@code tools.go}. */
-  private static boolean hasCode(Path file) {
-    return FileSnapshot.readStart(file).matches("(?sm).*^\\h*(func|type|var|const)\\b.*");
+  /** Returns whether a file adds a declaration to its package, unlike a {@code doc.go}. */
+  private static boolean isHelper(Path file) {
+    String code = COMMENT_OR_LITERAL.matcher(FileSnapshot.readStart(file)).replaceAll(" ");
+    return code.matches("(?s).*\\b(func|type|var|const)\\b.*") && !isIgnored(file);
   }
 
   private static boolean isIgnored(Path file) {
-    return IGNORE_CONSTRAINT.matcher(FileSnapshot.readStart(file)).lookingAt();
+    return FileSnapshot.readStart(file).matches(IGNORED_FILE);
   }
 
   static boolean isInModule(Path path) {
