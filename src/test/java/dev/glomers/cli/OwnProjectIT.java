@@ -37,6 +37,21 @@ class OwnProjectIT {
       }
       """;
 
+  /** A bean whose property has a default value, so that Quarkus itself checks it at startup. */
+  private static final String TUNED_BEAN =
+      """
+      package org.example;
+
+      import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+      @jakarta.inject.Singleton
+      @io.quarkus.arc.Unremovable
+      public class Tuned {
+        @ConfigProperty(name = "tuned.delay", defaultValue = "1s")
+        java.time.Duration delay;
+      }
+      """;
+
   @TempDir Path project;
   @TempDir Path repository;
 
@@ -54,6 +69,7 @@ class OwnProjectIT {
         Path.of("src/test/resources/released/1b6999d/separate-project.pom"),
         project.resolve("pom.xml"));
     Files.writeString(project.resolve("src/main/java/org/example/Stuck.java"), STUCK_BEAN);
+    Files.writeString(project.resolve("src/main/java/org/example/Tuned.java"), TUNED_BEAN);
 
     new Shell(project, Shell.SHORT_LIVED_JVMS)
         .output(
@@ -85,6 +101,13 @@ class OwnProjectIT {
         .contains("8-sum passed", "rumor passed");
     assertThat(shell.output(Shell.glomersCommand("simulate", "3a"))).contains("Glomers' own");
     assertEndsAtTheWait(shell);
+    assertNodeQuotesAMalformedValue(shell);
+  }
+
+  private static void assertNodeQuotesAMalformedValue(Shell shell) throws Exception {
+    Shell.Result node = shell.run("", "target/nodes/8-sum", "-Dtuned.delay=fast");
+    assertThat(node.err()).contains("tuned.delay: cannot read \"fast\": write ").hasLineCount(1);
+    assertThat(node.status()).isEqualTo(2);
   }
 
   private static void assertEndsAtTheWait(Shell shell) throws Exception {

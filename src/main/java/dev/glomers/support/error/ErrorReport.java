@@ -7,9 +7,6 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,8 +22,8 @@ public final class ErrorReport {
    * Matches SmallRye Config's message about a malformed value. The groups are the property's name,
    * the quoted value and the converter's reason.
    */
-  private static final Pattern MALFORMED_VALUE =
-      Pattern.compile("The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)");
+  private static final String MALFORMED_VALUE =
+      "The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)";
 
   /** Matches SmallRye Config's two messages about an empty or blank value, with the name. */
   private static final String EMPTY_VALUE = "The config property (\\S+) .* Converter.*";
@@ -50,7 +47,15 @@ public final class ErrorReport {
   public static Optional<String> userMessage(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConfigValidationException invalid) {
-        return Optional.of(describeProblems(invalid));
+        IntStream indexes = IntStream.range(0, invalid.getProblemCount());
+        return Optional.of(rewordAll(indexes.mapToObj(i -> invalid.getProblem(i).getMessage())));
+      }
+      // If Quarkus finds a malformed @ConfigProperty at startup, its ConfigurationException lacks
+      // the value. The wrapper of that exception has the details as suppressed exceptions.
+      Stream<String> suppressed = Stream.of(cause.getSuppressed()).map(Throwable::toString);
+      String details = rewordAll(suppressed.filter(text -> text.contains("The config property")));
+      if (cause.getCause() instanceof ConfigurationException && !details.isEmpty()) {
+        return Optional.of(details);
       }
       if (cause instanceof OutOfMemoryError) {
         return Optional.of("out of memory: make the test smaller, or " + HeapAdvice.remedy());
@@ -80,11 +85,8 @@ public final class ErrorReport {
     return Stream.of("glomers.", "glomers_", "--").anyMatch(message::startsWith);
   }
 
-  private static String describeProblems(ConfigValidationException invalid) {
-    return IntStream.range(0, invalid.getProblemCount())
-        .mapToObj(i -> rewordConfigProblem(invalid.getProblem(i).getMessage()))
-        .distinct()
-        .collect(Collectors.joining("; "));
+  private static String rewordAll(Stream<String> problems) {
+    return String.join("; ", problems.map(ErrorReport::rewordConfigProblem).distinct().toList());
   }
 
   /**
@@ -93,9 +95,9 @@ public final class ErrorReport {
    */
   public static String rewordConfigProblem(String problem) {
     String text = problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "").replaceAll("\\R", " ");
-    Matcher match = MALFORMED_VALUE.matcher(text);
-    if (match.matches()) {
-      return match.group(1) + ": cannot read " + match.group(2) + ": " + adviceFor(match.group(3));
+    if (text.matches(MALFORMED_VALUE)) {
+      String reason = text.replaceFirst(MALFORMED_VALUE, "$3");
+      return text.replaceFirst(MALFORMED_VALUE, "$1: cannot read $2: ") + adviceFor(reason);
     }
     return text.replaceFirst(EMPTY_VALUE, "$1: the value is missing")
         .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");

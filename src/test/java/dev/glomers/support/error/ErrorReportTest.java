@@ -7,9 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import jakarta.enterprise.inject.spi.DeploymentException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ErrorReportTest {
+  private static final String MESSAGE_OF_QUARKUS = "Failed to load config values for: a, b";
   private static final String DURATION_ADVICE =
       "write seconds (3.6s) or whole milliseconds (335ms)";
 
@@ -99,9 +104,56 @@ class ErrorReportTest {
   }
 
   @Test
+  void unreadableValuesReplaceTheMessageOfTheCheckAtStartup() {
+    Throwable failure =
+        failureAtStartup(failureToRead("a", "x"), failureToRead("b", ""), failureToRead("c", " "));
+
+    assertThat(ErrorReport.userMessage(failure))
+        .contains(
+            "a: cannot read \"x\": write an integer such as 500;"
+                + " b: the value is missing; c: the value is missing");
+  }
+
+  /** The exception of a user's converter names no property, but the message of Quarkus does. */
+  @Test
+  void messageOfTheCheckAtStartupStaysIfNoProblemNamesAProperty() {
+    Throwable failure = failureAtStartup(new IllegalStateException("unsupported size"));
+
+    assertThat(ErrorReport.userMessage(failure)).contains(MESSAGE_OF_QUARKUS);
+  }
+
+  @Test
+  void problemThatNamesNoPropertyWaitsUntilTheOthersAreCorrected() {
+    Throwable failure =
+        failureAtStartup(failureToRead("a", ""), new IllegalStateException("unsupported size"));
+
+    assertThat(ErrorReport.userMessage(failure)).contains("a: the value is missing");
+  }
+
+  @Test
+  void bugStaysABugEvenIfItSuppressedAnUnreadableValue() {
+    Throwable bug = new IllegalStateException();
+    bug.addSuppressed(failureToRead("a", "x"));
+
+    assertThat(ErrorReport.userMessage(bug)).isEmpty();
+  }
+
+  @Test
   void problemOfAnUnknownFormLosesOnlyItsClassNameAndCode() {
     assertThat(messageFor(Map.of("glomers.gossip.interval", "${unset}")))
         .isEqualTo("Could not expand value unset in property glomers.gossip.interval");
+  }
+
+  private static Throwable failureToRead(String name, String value) {
+    Config config = new SmallRyeConfigBuilder().withDefaultValue(name, value).build();
+    return catchThrowable(() -> config.getValue(name, Integer.class));
+  }
+
+  /** Imitates the failure of Quarkus's check at startup. {@code OwnProjectIT} runs the real one. */
+  private static Throwable failureAtStartup(Throwable... problems) {
+    Throwable failure = new DeploymentException(new ConfigurationException(MESSAGE_OF_QUARKUS));
+    List.of(problems).forEach(failure::addSuppressed);
+    return failure;
   }
 
   private static String messageFor(Map<String, String> properties) {
