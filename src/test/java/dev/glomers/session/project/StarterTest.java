@@ -7,6 +7,7 @@ import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.go.GoCompiler;
 import dev.glomers.part.Parts;
+import dev.glomers.session.beans.QuarkusStarter;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.spec.UserProgram;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the writing of starters. The script {@code .ci/lint-starters} compiles their code. */
 class StarterTest {
@@ -76,6 +78,22 @@ class StarterTest {
   @Test
   void goTemplateGivesEachIterationOfALoopItsOwnVariable() {
     assertThat(TextResources.read("/dev/glomers/starters/go/go.mod").lines()).contains("go 1.22");
+  }
+
+  /** Unlike the {@code cas} of the other starters, that of a bean creates no key. */
+  @ParameterizedTest
+  @ValueSource(strings = {"CounterNode", "KafkaNode"})
+  void beanWithAStoreSaysHowToCreateAKeyAndToRecognizeAConflict(String bean) throws IOException {
+    assertThat(QuarkusStarter.writeTo(directory).sourceOf(bean))
+        .content()
+        .contains("casOrCreate", "RpcException.from(failure).is(ErrorCode.PRECONDITION_FAILED)");
+  }
+
+  @Test
+  void beanForTransactionsHasAClockThatNodesCanCompare() throws IOException {
+    assertThat(QuarkusStarter.writeTo(directory).sourceOf("TxnNode"))
+        .content()
+        .contains("@Inject Scheduler scheduler;", "wallClock()");
   }
 
   @Test
