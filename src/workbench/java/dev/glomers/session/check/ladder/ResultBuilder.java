@@ -13,6 +13,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,6 +38,8 @@ final class ResultBuilder {
 
   /** The sentences that limit what a pass of this part means. */
   private final Set<String> caveats = new LinkedHashSet<>();
+
+  private boolean hasWarnedOfHandlerFailure;
 
   ResultBuilder(Part part, TrialRunner runner, FailureExplainer explainer) {
     this.part = part;
@@ -174,6 +177,19 @@ final class ResultBuilder {
   void noteHandlerFailures(Outcome outcome) {
     if (runner.runsBeans() && !ladder.hasFewerNodes(outcome.trial())) {
       handlerFailures.count(outcome.transcript());
+      // A failed run usually ends the part, whose report then names the handlers' failures.
+      if (!outcome.hasFailed()) {
+        warnOfFirstHandlerFailure();
+      }
+    }
+  }
+
+  /** Warns early, because nodes that retry a failing request make the remaining tests slow. */
+  private void warnOfFirstHandlerFailure() {
+    List<String> failures = handlerFailures.describe();
+    if (!hasWarnedOfHandlerFailure && !failures.isEmpty()) {
+      hasWarnedOfHandlerFailure = true;
+      Notice.print("%s: in the tests so far, %s".formatted(part, failures.get(0)));
     }
   }
 
