@@ -81,7 +81,8 @@ final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--hints",
       paramLabel = "<n>",
-      description = "Print the first n hints for the part that fails.")
+      description =
+          "Print the first n hints for the part that fails, or for a weak part that you name.")
   int hintCount;
 
   @Override

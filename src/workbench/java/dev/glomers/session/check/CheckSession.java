@@ -98,7 +98,8 @@ public final class CheckSession {
   /**
    * Checks once, and prints the results.
    *
-   * @param hintCount how many hints to print for the first part that fails
+   * @param hintCount how many hints to print for the first part that fails, or for the only part if
+   *     it is weak
    */
   public ExitStatus run(boolean rerun, int hintCount) throws IOException {
     return StuckNodeGuard.run(

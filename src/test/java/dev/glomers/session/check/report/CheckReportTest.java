@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.output.terminal.Stty;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Part;
 import dev.glomers.session.beans.QuarkusStarter;
+import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.FindingFiles;
 import dev.glomers.session.check.ladder.LadderClimb;
+import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.selection.BeanCheck;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
@@ -17,6 +21,7 @@ import dev.glomers.session.course.Lesson;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.index.StartMode;
+import dev.glomers.sweep.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,13 +78,34 @@ class CheckReportTest {
   }
 
   private static List<String> reportOn(PartStatus status) {
+    return reportOn(status, allParts.askedParts(), /* hintCount= */ 0);
+  }
+
+  private static List<String> reportOn(PartStatus status, List<Part> askedParts, int hintCount) {
     CheckResult result =
-        new CheckResult(
-            allParts.spec(), allParts.shownParts(), allParts.askedParts(), List.of(status));
+        new CheckResult(allParts.spec(), allParts.shownParts(), askedParts, List.of(status));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result)
-        .print(0, Duration.ZERO);
+        .print(hintCount, Duration.ZERO);
     return bytes.toString(UTF_8).lines().toList();
+  }
+
+  /** Returns the report of {@code check 5b --hints <hintCount>} on nodes that have passed. */
+  private static String reportOnPass(boolean isWeak, Optional<Finding> finding, int hintCount) {
+    PartStatus kafka = statusOf("5b");
+    Passed pass =
+        new Passed(
+            Verdict.PASSED,
+            /* isSimulated= */ true,
+            "9 runs",
+            Figures.NONE,
+            isWeak,
+            List.of(),
+            finding);
+    PartStatus status =
+        new PartStatus(
+            kafka.part(), kafka.programName(), kafka.isBean(), pass, kafka.origin(), List.of());
+    return unwrap(reportOn(status, List.of(kafka.part()), hintCount));
   }
 
   private static String unwrap(List<String> lines) {
@@ -132,6 +158,30 @@ class CheckReportTest {
   @Test
   void brokenRuleOfTheWorkloadAppearsOnce() {
     assertThat(unwrap(reportOn("1"))).containsOnlyOnce("Return the value of each `echo` request");
+  }
+
+  @Test
+  void weakPartGetsHintsOnlyOnRequest() {
+    Optional<Finding> weakness = statusOf("5b").result().finding();
+
+    assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 1))
+        .contains("Hint 1 of", "check 5b --hints 2")
+        .doesNotContain("Hint 2 of");
+    assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 0))
+        .doesNotContain("Hint 1 of", "--hints", "walkthrough");
+  }
+
+  /** A handler's failure makes a part weak, but leaves no run to explain. */
+  @Test
+  void weakPartWithoutAnExplanationGetsHintsToo() {
+    assertThat(reportOnPass(/* isWeak= */ true, Optional.empty(), /* hintCount= */ 1))
+        .contains("Hint 1 of");
+  }
+
+  @Test
+  void partWithoutAWeaknessGetsNoHints() {
+    assertThat(reportOnPass(/* isWeak= */ false, Optional.empty(), /* hintCount= */ 1))
+        .doesNotContain("Hint 1 of", "--hints", "walkthrough");
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.glomers.session.check.ladder.Finding;
 import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
+import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
@@ -57,10 +58,19 @@ public record CheckReport(Console out, CheckResult result) {
       }
       printExplanation(status);
     }
-    if (!problems.isEmpty() && !(shown.get(0).result() instanceof Untested)) {
-      printHints(shown.get(0), hintCount, searchOption);
-    }
+    result
+        .focus()
+        .filter(status -> getsHints(status, hintCount))
+        .ifPresent(status -> printHints(status, hintCount, searchOption));
     printConclusion(problems);
+  }
+
+  /** Most hints only lead to a pass, so a weak part gets them only if the user has asked. */
+  private static boolean getsHints(PartStatus status, int hintCount) {
+    if (status.result() instanceof Passed pass) {
+      return pass.isWeak() && hintCount > 0;
+    }
+    return !(status.result() instanceof Untested);
   }
 
   /**
