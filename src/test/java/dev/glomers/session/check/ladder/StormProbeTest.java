@@ -170,6 +170,19 @@ class StormProbeTest {
     assertThat(sent).hasValueLessThan(50_000);
   }
 
+  @ParameterizedTest(name = "{0} hops")
+  @CsvSource({"0, starting", "2147483647, testing whether a flood of messages ends"})
+  void progressNamesTheProbeOnlyIfTheNodesFlood(int hops, String activity) {
+    FactoryNodes nodes = new FactoryNodes(node -> new Flooder(node.bus(), 1, hops, () -> {}));
+    TestSpec spec = TestSpec.of("3b").build();
+
+    try (TrialRunner runner = new TrialRunner(spec, Parts.find().get("3b"), nodes)) {
+      runner.findEarlyStorm();
+
+      assertThat(runner.progress().position().text()).isEqualTo(activity);
+    }
+  }
+
   @Test
   void stormOfRustNeedsNoNativeRun() {
     UserProgram program = new UserProgram(Path.of("node"), UserProgram.Kind.CARGO, null, List.of());

@@ -113,6 +113,11 @@ final class PartProgress {
     searchEndNanos = nanoTime.getAsLong() + searchTime.toNanos();
   }
 
+  /** Names work that belongs to no trial. The name stays until the check waits for a trial. */
+  synchronized void showActivity(String description) {
+    activity = description;
+  }
+
   /** Records that a trial needs another run, which has not begun yet. */
   synchronized void repeat(Trial trial) {
     expect(List.of(trial));

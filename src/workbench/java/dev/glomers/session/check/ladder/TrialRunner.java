@@ -275,6 +275,7 @@ final class TrialRunner implements AutoCloseable {
     if (!StormProbe.endedInStorm(firstSecond)) {
       return Optional.empty();
     }
+    progress.showActivity("testing whether a flood of messages ends");
     StormProbe probe = StormProbe.run(simulationOf(trial.test()), runsBeans(), trial.seed());
     return probe.findUnboundedGrowth().map(run -> toOutcome(trial, probe, run));
   }
