@@ -17,8 +17,9 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * The official tests of the 14 parts, which the library carries for separate projects. Such a
  * project needs only one line for a part: {@code %3c-broadcast.glomers.challenge=my-broadcast}.
  */
-final class CourseParts {
-  static final List<String> NAMES =
+public final class CourseParts {
+  /** The full names of the 14 parts. */
+  public static final List<String> NAMES =
       List.of(
           "1-echo",
           "2-unique-ids",

@@ -3,6 +3,7 @@ package dev.glomers.spec;
 import dev.glomers.config.source.FileNames;
 import dev.glomers.config.source.Ordinals;
 import dev.glomers.config.source.Tuning;
+import dev.glomers.part.CourseParts;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import io.smallrye.config.ConfigValue;
@@ -17,7 +18,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 /**
  * Finds the properties that a part's file lists in {@code tuned-properties}, but for which the part
  * has only the default. That happens to a copy of a part's file under a new name, because the
- * values stay under the prefix of the original part.
+ * values stay under the prefix of the original part. It also happens if a value's line is mistyped.
  */
 public final class MissingTuning {
   private final Parts catalog;
@@ -41,11 +42,7 @@ public final class MissingTuning {
   }
 
   private String warningOf(String part, String property) {
-    Map<String, String> ownLines = linesOf(part);
-    Optional<String> original =
-        catalog.names().stream()
-            .filter(name -> tuningOf(name, property).isPresent())
-            .max(Comparator.comparingLong(name -> countEqualLines(ownLines, linesOf(name))));
+    Optional<String> original = guessOriginal(part, property);
     return "%s has no value for %s, which its file lists in tuned-properties; add %%%s.%s=%s to %s%s"
         .formatted(
             part,
@@ -56,6 +53,18 @@ public final class MissingTuning {
             UnusedSettings.shorten(
                 catalog.files().projectFileOf(part).resolveSibling(FileNames.SHARED).toString()),
             original.map(name -> " to tune it like " + name).orElse(""));
+  }
+
+  /** Returns the part from which a part was probably copied, among those that tune a property. */
+  private Optional<String> guessOriginal(String part, String property) {
+    // An official part is no copy, and the value of another part may exceed its limits.
+    if (CourseParts.NAMES.contains(part)) {
+      return Optional.empty();
+    }
+    Map<String, String> ownLines = linesOf(part);
+    return catalog.names().stream()
+        .filter(name -> tuningOf(name, property).isPresent())
+        .max(Comparator.comparingLong(name -> countEqualLines(ownLines, linesOf(name))));
   }
 
   private Optional<String> tuningOf(String part, String property) {

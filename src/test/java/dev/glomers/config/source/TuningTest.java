@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits a copy of the project's configuration as a user would. */
 class TuningTest {
@@ -117,6 +118,27 @@ class TuningTest {
 
     assertThat(warnings("8")).isEmpty();
     assertThat(parts().get("8-mine").overridden()).isEqualTo(parts().get(original).overridden());
+  }
+
+  @Test
+  void copyKeepsItsAdviceIfItsNameBeginsWithAnOfficialNumber() throws IOException {
+    prepend("config/" + FileNames.of("3d-mine"), Files.readString(Path.of("config", FILE_OF_3D)));
+
+    assertThat(warnings("3d-mine")).singleElement().asString().endsWith("like 3d-broadcast");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3d-broadcast", "3e-broadcast", "4-g-counter", "6c-txn"})
+  void officialPartIsOfferedNoValueOfAnotherPart(String part) throws IOException {
+    String key = "%" + part + "." + INTERVAL;
+    Path file = root.resolve(SHARED);
+    Files.writeString(file, Files.readString(file).replace(key, "%typo." + INTERVAL));
+
+    assertThat(new MissingTuning(parts()).warnings(parts().get(part)))
+        .singleElement()
+        .asString()
+        .contains("add " + key + "=<value> to ")
+        .endsWith(FileNames.SHARED);
   }
 
   @Test
