@@ -25,8 +25,13 @@ public final class ErrorReport {
   private static final String MALFORMED_VALUE =
       "The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)";
 
-  /** Matches SmallRye Config's two messages about an empty or blank value, with the name. */
-  private static final String EMPTY_VALUE = "The config property (\\S+) .* Converter.*";
+  /**
+   * Matches SmallRye Config's two messages about a converter that returned null, with the name. The
+   * quoted value must have only blanks and commas, because a user's converter may return null for
+   * any value.
+   */
+  private static final String EMPTY_VALUE =
+      "The config property (\\S+) [^\"]*\"[\\s,]*\"[^\"]* Converter.*";
 
   private ErrorReport() {}
 

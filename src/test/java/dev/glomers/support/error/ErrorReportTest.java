@@ -8,6 +8,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.enterprise.inject.spi.DeploymentException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.eclipse.microprofile.config.spi.Converter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,28 @@ class ErrorReportTest {
   void emptyValueIsCalledMissing(String value) {
     assertThat(messageFor(Map.of("glomers.gossip.interval", value)))
         .isEqualTo("glomers.gossip.interval: the value is missing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {",", ",,"})
+  void listWithoutElementsIsCalledMissing(String value) {
+    Config config = new SmallRyeConfigBuilder().withDefaultValue("a", value).build();
+    Throwable failure = catchThrowable(() -> config.getValue("a", String[].class));
+
+    assertThat(ErrorReport.rewordConfigProblem(failure.getMessage()))
+        .isEqualTo("a: the value is missing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ring", "ring, tree", "\"ring\"", "\"\"", "\"a\", \"b\""})
+  void valueThatAConverterTurnsIntoNullIsQuoted(String value) {
+    SmallRyeConfig config = new SmallRyeConfigBuilder().withDefaultValue("a", value).build();
+    Converter<String> knowsNoValue = text -> null;
+    Throwable failure = catchThrowable(() -> config.getValue("a", knowsNoValue));
+
+    assertThat(ErrorReport.rewordConfigProblem(failure.getMessage()))
+        .contains("property a ", '"' + value + '"')
+        .doesNotContain("missing");
   }
 
   @Test
