@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,8 +24,8 @@ public final class ErrorReport {
    * Matches SmallRye Config's message about a malformed value. The groups are the property's name,
    * the quoted value and the converter's reason.
    */
-  private static final String MALFORMED_VALUE =
-      "The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)";
+  private static final Pattern MALFORMED_VALUE =
+      Pattern.compile("The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)");
 
   /**
    * Matches SmallRye Config's two messages about a converter that returned null, with the name. The
@@ -100,9 +102,10 @@ public final class ErrorReport {
    */
   public static String rewordConfigProblem(String problem) {
     String text = problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "").replaceAll("\\R", " ");
-    if (text.matches(MALFORMED_VALUE)) {
-      String reason = text.replaceFirst(MALFORMED_VALUE, "$3");
-      return text.replaceFirst(MALFORMED_VALUE, "$1: cannot read $2: ") + adviceFor(reason);
+    Matcher malformed = MALFORMED_VALUE.matcher(text);
+    if (malformed.matches()) {
+      return "%s: cannot read %s: %s"
+          .formatted(malformed.group(1), malformed.group(2), adviceFor(malformed.group(3)));
     }
     return text.replaceFirst(EMPTY_VALUE, "$1: the value is missing")
         .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");

@@ -138,7 +138,10 @@ class ErrorReportTest {
                 + " b: the value is missing; c: the value is missing");
   }
 
-  /** The exception of a user's converter names no property, but the message of Quarkus does. */
+  /**
+   * SmallRye Config adds the property's name only to a converter's {@link
+   * IllegalArgumentException}. After any other exception, only the message of Quarkus has the name.
+   */
   @Test
   void messageOfTheCheckAtStartupStaysIfNoProblemNamesAProperty() {
     Throwable failure = failureAtStartup(new IllegalStateException("unsupported size"));
