@@ -78,6 +78,18 @@ class HandlerFailureNoticeTest {
   }
 
   @Test
+  void failureOfSeveralLinesIsQuotedOnOneLineAsInTheResult() throws IOException {
+    checkEcho(
+        node ->
+            (cluster, on) -> {
+              on.request(EchoBody.class, request -> new EchoOk(request.echo()));
+              node.scheduler().after(Duration.ZERO, () -> throwBug("one\ntwo"));
+            });
+
+    assertThat(notices()).singleElement().asString().endsWith("one\\ntwo");
+  }
+
+  @Test
   void failedRunLeavesTheFailureToTheReport() throws IOException {
     PartResult result =
         checkEcho(node -> (cluster, on) -> on.request(EchoBody.class, request -> throwBug("bug")));

@@ -1,5 +1,6 @@
 package dev.glomers.session.check.ladder;
 
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
@@ -189,7 +190,8 @@ final class ResultBuilder {
     List<String> failures = handlerFailures.describe();
     if (!hasWarnedOfHandlerFailure && !failures.isEmpty()) {
       hasWarnedOfHandlerFailure = true;
-      Notice.print("%s: in the tests so far, %s".formatted(part, failures.get(0)));
+      Notice.print(
+          "%s: in the tests so far, %s".formatted(part, Layout.printable(failures.get(0))));
     }
   }
 
