@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,7 +78,7 @@ class StarterTest {
    */
   @Test
   void goTemplateGivesEachIterationOfALoopItsOwnVariable() {
-    assertThat(TextResources.read("/dev/glomers/starters/go/go.mod").lines()).contains("go 1.22");
+    assertThat(readTemplate("go/go.mod").lines()).contains("go 1.22");
   }
 
   /** Unlike the {@code cas} of the other starters, that of a bean creates no key. */
@@ -94,6 +95,47 @@ class StarterTest {
     assertThat(QuarkusStarter.writeTo(directory).sourceOf("TxnNode"))
         .content()
         .contains("@Inject Scheduler scheduler;", "wallClock()");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CounterNode", "TxnNode"})
+  void beanImportsTheTypesOfItsClocks(String bean) throws IOException {
+    assertThat(QuarkusStarter.writeTo(directory).sourceOf(bean))
+        .content()
+        .contains("import java.time.*;");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "go/cmd/broadcast/main.go, Release the lock before node.SyncRPC",
+    "rust/src/bin/broadcast.rs, Drop the Mutex's guard before node.rpc",
+    "java/src/main/java/glomers/Broadcast.java, Release the lock before node.rpc"
+  })
+  void starterWithThreadsWarnsOfALockThatIsHeldDuringACall(String file, String warning) {
+    assertThat(readTemplate(file)).contains(warning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rust/src/bin/txn.rs", "java/src/main/java/glomers/Txn.java"})
+  void starterWithAThreadForEachHandlerSaysWhereLongWaitsBelong(String file) {
+    assertThat(readTemplate(file)).containsSubsequence("keeps its thread", ".every");
+  }
+
+  /** Maelstrom rejects IDs that are JSON objects, or that have different types. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "go/cmd/unique-ids/main.go",
+        "rust/src/bin/unique-ids.rs",
+        "java/src/main/java/glomers/UniqueIds.java",
+        "python/unique_ids.py"
+      })
+  void starterAsksForAnIdThatIsAString(String file) {
+    assertThat(readTemplate(file)).contains("\"id\", a string");
+  }
+
+  private static String readTemplate(String file) {
+    return TextResources.read("/dev/glomers/starters/" + file);
   }
 
   @Test

@@ -10,7 +10,8 @@ import (
 func main() {
 	// The library runs each handler in its own goroutine, so guard shared state with a sync.Mutex.
 	// node.Send sends a message that needs no reply. node.SyncRPC waits for the reply until its
-	// context ends, so give it a context.WithTimeout. For periodic work, start a goroutine that
+	// context ends, so give it a context.WithTimeout. Release the lock before node.SyncRPC, or two
+	// nodes can wait for each other until the timeout. For periodic work, start a goroutine that
 	// ranges over time.Tick.
 	node := maelstrom.NewNode()
 

@@ -11,8 +11,8 @@ func main() {
 	// Inside a handler, node.ID() is the name of this node, and node.NodeIDs() lists all nodes.
 	node := maelstrom.NewNode()
 
-	// The request has no fields. Reply with generate_ok and "id", any JSON value that no other
-	// reply of any node has.
+	// The request has no fields. Reply with generate_ok and "id", a string that no other reply of
+	// any node has.
 	node.Handle("generate", func(msg maelstrom.Message) error {
 		// TODO
 		return maelstrom.NewRPCError(maelstrom.NotSupported, "generate is not implemented yet")

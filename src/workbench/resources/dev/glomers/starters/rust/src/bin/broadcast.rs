@@ -6,6 +6,8 @@ fn main() {
     let node = Node::init();
     // Each handler runs in its own thread, so keep shared state in a Mutex, declared before the
     // server. node.send and node.rpc reach other nodes, and server.every runs a periodic task.
+    // Drop the Mutex's guard before node.rpc, or two nodes can wait for each other until the
+    // timeout.
     let mut server = Server::new(&node);
 
     // The request has "topology", a map from each node to a list of suggested neighbors. Reply with

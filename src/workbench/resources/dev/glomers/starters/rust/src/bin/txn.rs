@@ -4,6 +4,8 @@ use glomers::{not_implemented, Node, Server};
 
 fn main() {
     let node = Node::init();
+    // A handler keeps its thread until it returns, so handlers that wait for the end of a partition
+    // pile up threads. Long waits belong in a task of server.every, which has only one thread.
     let mut server = Server::new(&node);
 
     // The request has "txn", a list of reads and writes such as [["r", 1, null], ["w", 2, 9]].

@@ -7,8 +7,8 @@ fn main() {
     // node.id is the name of this node, and node.node_ids lists all nodes.
     let mut server = Server::new(&node);
 
-    // The request has no fields. Reply with generate_ok and "id", any JSON value that no other
-    // reply of any node has.
+    // The request has no fields. Reply with generate_ok and "id", a string that no other reply of
+    // any node has.
     server.on("generate", |request| {
         // TODO
         node.reply(request, not_implemented(request));

@@ -6,7 +6,9 @@ import java.io.IOException;
 /** Solves challenge 3: it spreads each value to all nodes. */
 public final class Broadcast {
   // Each handler runs in its own thread, so guard shared state with a lock. node.send and node.rpc
-  // reach other nodes, and node.every runs a periodic task.
+  // reach other nodes, and node.every runs a periodic task. Release the lock before node.rpc, or
+  // two nodes can wait for each other until the timeout. A synchronized method holds its lock until
+  // it returns.
   private final Node node;
 
   private Broadcast(Node node) {

@@ -5,6 +5,8 @@ import java.io.IOException;
 
 /** Solves challenge 6: it runs transactions on registers, even during a partition. */
 public final class Txn {
+  // A handler keeps its thread until it returns, so handlers that wait for the end of a partition
+  // pile up threads. Long waits belong in a task of node.every, which uses one thread at a time.
   private final Node node;
 
   private Txn(Node node) {

@@ -21,8 +21,8 @@ public final class UniqueIds {
     node.run();
   }
 
-  // The request has no fields. Reply with generate_ok and "id", any JSON value that no other reply
-  // of any node has.
+  // The request has no fields. Reply with generate_ok and "id", a string that no other reply of any
+  // node has.
   private void generate(Message request) {
     // TODO
     throw new RpcException(RpcException.NOT_SUPPORTED, "generate is not implemented yet");
