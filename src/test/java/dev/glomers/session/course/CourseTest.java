@@ -40,4 +40,13 @@ class CourseTest {
         .asString()
         .contains("fewer links than a tree");
   }
+
+  /** A bean runs on one thread and never waits for a reply, so it has no lock to hold. */
+  @Test
+  void hintAboutALockInPart3bIsForAllNodesButBeans() {
+    Lesson lesson = Course.lessonOf(Parts.find().get("3b")).orElseThrow();
+
+    assertThat(lesson.hints()).last().asString().contains("Release the lock");
+    assertThat(lesson.hintsForBeans()).isNotEmpty().noneMatch(hint -> hint.contains("lock"));
+  }
 }
