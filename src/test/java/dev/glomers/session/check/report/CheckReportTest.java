@@ -161,14 +161,38 @@ class CheckReportTest {
   }
 
   @Test
-  void weakPartGetsHintsOnlyOnRequest() {
+  void weakPartOffersTheHintOfItsExplanation() {
     Optional<Finding> weakness = statusOf("5b").result().finding();
+    String hint = weakness.flatMap(Finding::spoiler).orElseThrow();
+
+    assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 0))
+        .contains("for a hint:", "check 5b --hints 1")
+        .doesNotContain(hint, "Hint 1 of", "walkthrough");
+    assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 1))
+        .contains("Hint 1 of", hint, "check 5b --hints 2")
+        .doesNotContain("Hint 2 of");
+  }
+
+  @Test
+  void weakPartWithoutAHintOfItsOwnGetsHintsOnlyOnRequest() {
+    Optional<Finding> weakness =
+        statusOf("5b").result().finding().map(CheckReportTest::withoutHint);
 
     assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 1))
         .contains("Hint 1 of", "check 5b --hints 2")
         .doesNotContain("Hint 2 of");
     assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 0))
         .doesNotContain("Hint 1 of", "--hints", "walkthrough");
+  }
+
+  private static Finding withoutHint(Finding finding) {
+    return new Finding(
+        finding.summary(),
+        finding.isSimulated(),
+        finding.reportWithoutSpoiler(),
+        finding.crash(),
+        finding.runFiles(),
+        finding.savedFailure());
   }
 
   /** A handler's failure makes a part weak, but leaves no run to explain. */

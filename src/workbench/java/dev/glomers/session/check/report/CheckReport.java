@@ -65,10 +65,14 @@ public record CheckReport(Console out, CheckResult result) {
     printConclusion(problems);
   }
 
-  /** Most hints only lead to a pass, so a weak part gets them only if the user has asked. */
+  /**
+   * The course's hints mostly lead only to a pass, so a weak part gets hints only if its
+   * explanation has a hint of its own, or if the user has asked.
+   */
   private static boolean getsHints(PartStatus status, int hintCount) {
     if (status.result() instanceof Passed pass) {
-      return pass.isWeak() && hintCount > 0;
+      boolean hasOwnHint = pass.finding().flatMap(Finding::spoiler).isPresent();
+      return pass.isWeak() && (hasOwnHint || hintCount > 0);
     }
     return !(status.result() instanceof Untested);
   }
