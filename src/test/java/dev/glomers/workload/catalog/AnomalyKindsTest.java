@@ -84,6 +84,12 @@ class AnomalyKindsTest {
     assertThat(kind.isExcusedBySeqKv()).isEqualTo(first.isExcusedBySeqKv());
   }
 
+  /** The usual first attempt at part 6b replicates its writes without versions, and diverges. */
+  @Test
+  void divergedHasAHintAboutTheOrderOfWrites() {
+    assertThat(AnomalyKinds.named("diverged").hint().orElseThrow()).contains("order", "writes");
+  }
+
   @Test
   void anomaliesAreRankedByGravityAndAnUnknownKindCountsAsWrongData() {
     List<Anomaly> gravestFirst =

@@ -13,6 +13,7 @@ import dev.glomers.simulation.workload.Basis.Requirement;
 import dev.glomers.simulation.workload.Source;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.SharedHints;
 import java.util.function.Predicate;
 
 /**
@@ -210,6 +211,7 @@ public final class TransactionAnomalies {
                   Source.statement("6b"),
                   "All nodes should end with the same value for each key.",
                   "The statement asks for replication, but not for convergence."))
+          .hint(SharedHints.DIVERGED)
           .declare();
 
   public static final AnomalyKind LOST_WRITE =
