@@ -1,5 +1,6 @@
 package dev.glomers.explanation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.corpus.BroadcastBug;
@@ -17,6 +18,7 @@ import dev.glomers.simulation.Exposures;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
+import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.ThreadDump;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -293,6 +295,40 @@ class SliceTest {
 
     assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits())
         .hasSize(waitCount);
+  }
+
+  /**
+   * A goroutine of a ticker waits, and the ticker makes another call after the anomaly. If the run
+   * goes on after that call's reply, the goroutine must be waiting for an earlier call's reply.
+   */
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  void replyOfTheLastInstantMayBeUnread(boolean runGoesOn, int waitCount) {
+    Bug bug = BroadcastBug.NEVER_GOSSIPS;
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test().but().timeLimit(1).build()).run(1, transcript);
+    appendMessage(transcript, "n0", "n1", "'type':'ping','msg_id':1");
+    appendMessage(transcript, "n1", "n0", "'type':'ping_ok','in_reply_to':1");
+    if (runGoesOn) {
+      appendMessage(transcript, "n0", "n1", "'type':'heartbeat'");
+    }
+    Origin origin = new Origin(Origin.NO_CAUSE, List.of(new SourceLine("main.go", 1)));
+    ThreadDump.Stack waiter =
+        new ThreadDump.Stack(false, ThreadDump.Activity.WAITS_FOR_REPLY, origin);
+    transcript.dumpedThreads(0, "n0", new ThreadDump(List.of(waiter)));
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits())
+        .hasSize(waitCount);
+  }
+
+  /** Adds a message that is sent and delivered a second after the transcript's last message. */
+  private static void appendMessage(Transcript transcript, String src, String dest, String fields) {
+    int id = transcript.messages().size();
+    long timeNanos = transcript.messages().get(id - 1).sentNanos() + 1_000_000_000;
+    String line = "{'src':'%s','dest':'%s','body':{%s}}".formatted(src, dest, fields);
+    Packet packet = new Packet(id, src, dest, line.replace('\'', '"').getBytes(UTF_8), timeNanos);
+    transcript.sent(timeNanos, packet);
+    transcript.delivered(timeNanos, packet);
   }
 
   @ParameterizedTest

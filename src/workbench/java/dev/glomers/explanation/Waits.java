@@ -70,7 +70,7 @@ final class Waits {
     Set<Long> causesOfLaterRequests =
         focus.run().serverMessages().stream()
             .filter(sent -> sent.src().equals(node) && !focus.precedesEnd(sent) && sent.isRequest())
-            .filter(request -> request.reply().filter(RecordedMessage::hasArrived).isEmpty())
+            .filter(request -> request.reply().filter(this::wasReceived).isEmpty())
             .map(request -> request.origin().causeId())
             .collect(Collectors.toSet());
     return stack -> {
@@ -80,6 +80,15 @@ final class Waits {
           ? beganInTime && (focus.isReplyMissing() || !awaitsLaterReply)
           : beganInTime || focus.isReplyMissing();
     };
+  }
+
+  /**
+   * Returns whether a reply arrived before the run's last message was sent. The run may have ended
+   * before the node could read a reply that arrived later.
+   */
+  private boolean wasReceived(RecordedMessage reply) {
+    List<RecordedMessage> messages = focus.run().messages();
+    return reply.arrivedBefore(messages.get(messages.size() - 1));
   }
 
   /**
