@@ -239,6 +239,16 @@ class GoOriginsTest {
 
   @Test
   @Tag("long")
+  void goroutineThatRunsOnlyTheLibraryCitesItsGoStatement() throws IOException {
+    Path source = GoNodes.SOURCE.resolve("library");
+    runModule(GoNodes.prepare(GoCompiler.build(source), source), "spawn");
+
+    assertThat(comments(recorder.originsOf("echo_ok").get(0).stack()))
+        .containsExactly("go statement");
+  }
+
+  @Test
+  @Tag("long")
   void handlerThatReturnsWithoutSendingIsCited() throws IOException {
     Path source = GoNodes.SOURCE.resolve("library");
     byte[] code = GoCompiler.build(source);

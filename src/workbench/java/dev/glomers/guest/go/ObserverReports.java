@@ -103,8 +103,10 @@ final class ObserverReports implements Observations {
   private void addStack(JsonNode json) {
     GoStack stack = new GoStack(frames(json.path("frames")), frames(json.path("goStatement")));
     // If a handler returns an error, the library replies after the handler has left the stack.
-    GoStack sender =
-        stack.hasOwnCode() ? stack : new GoStack(frames(json.path("handler")), List.of());
+    List<GoFrame> handler = frames(json.path("handler"));
+    // The goroutine of "go node.Send(...)" runs only the library, and has no handler.
+    List<GoFrame> substitute = handler.isEmpty() ? stack.goStatement() : handler;
+    GoStack sender = stack.hasOwnCode() ? stack : new GoStack(substitute, List.of());
     stacks.add(new KnownStack(stack, sender.sendingLines()));
   }
 
