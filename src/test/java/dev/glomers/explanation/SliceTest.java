@@ -22,7 +22,9 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.ThreadDump;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -312,13 +314,38 @@ class SliceTest {
     if (runGoesOn) {
       appendMessage(transcript, "n0", "n1", "'type':'heartbeat'");
     }
-    Origin origin = new Origin(Origin.NO_CAUSE, List.of(new SourceLine("main.go", 1)));
-    ThreadDump.Stack waiter =
-        new ThreadDump.Stack(false, ThreadDump.Activity.WAITS_FOR_REPLY, origin);
-    transcript.dumpedThreads(0, "n0", new ThreadDump(List.of(waiter)));
+    dumpWaiterWithoutCause(transcript, "n0");
 
     assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits())
         .hasSize(waitCount);
+  }
+
+  /** A node's first call is never answered. Like its last call, it has no known cause. */
+  @Test
+  void replyOfTheLastInstantDoesNotHideAWaitForAnUnansweredCall() {
+    Set<String> nodesThatCalled = new HashSet<>();
+    Consumer<ClientRequest> handler =
+        request -> {
+          if (nodesThatCalled.add(request.nodeId())) {
+            request.sendToPeers("'type':'copy','msg_id':2");
+          }
+          request.acknowledge(request.type().equals("read") ? ",'messages':[]" : "");
+        };
+    Bug bug = new ScriptedBug("broadcast", 2, handler);
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test()).run(1, transcript);
+    appendMessage(transcript, "n0", "n1", "'type':'ping','msg_id':1");
+    appendMessage(transcript, "n1", "n0", "'type':'ping_ok','in_reply_to':1");
+    dumpWaiterWithoutCause(transcript, "n0");
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits()).hasSize(1);
+  }
+
+  private static void dumpWaiterWithoutCause(Transcript transcript, String node) {
+    Origin origin = new Origin(Origin.NO_CAUSE, List.of(new SourceLine("main.go", 1)));
+    ThreadDump.Stack waiter =
+        new ThreadDump.Stack(false, ThreadDump.Activity.WAITS_FOR_REPLY, origin);
+    transcript.dumpedThreads(0, node, new ThreadDump(List.of(waiter)));
   }
 
   /** Adds a message that is sent and delivered a second after the transcript's last message. */

@@ -12,6 +12,7 @@ import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,32 +64,47 @@ final class Waits {
   }
 
   /**
-   * Rejects the threads that began after the anomaly, or may await the reply to a later request. If
-   * a client's reply is missing, the other waits of later threads still show what held it up.
+   * Rejects the threads that began after the anomaly, may await the reply to a later request, or
+   * have yet to read a reply that has arrived. If a client's reply is missing, the other waits of
+   * later threads still show what held it up.
    */
   private Predicate<Stack> concernsAnomaly(String node) {
-    Set<Long> causesOfLaterRequests =
-        focus.run().serverMessages().stream()
-            .filter(sent -> sent.src().equals(node) && !focus.precedesEnd(sent) && sent.isRequest())
-            .filter(request -> request.reply().filter(this::wasReceived).isEmpty())
-            .map(request -> request.origin().causeId())
-            .collect(Collectors.toSet());
+    Set<Long> unrelatedCauses = causesOfRequests(node, this::wasAnsweredInLastInstant);
+    // The threads behind a queue or a ticker share a cause, and one of them may wait forever.
+    unrelatedCauses.removeAll(causesOfRequests(node, Waits::isUnanswered));
+    unrelatedCauses.addAll(
+        causesOfRequests(node, request -> !focus.precedesEnd(request) && isUnanswered(request)));
     return stack -> {
       boolean beganInTime = causeOf(stack).map(focus::precedesEnd).orElse(true);
-      boolean awaitsLaterReply = causesOfLaterRequests.contains(stack.origin().causeId());
+      boolean awaitsUnrelatedReply = unrelatedCauses.contains(stack.origin().causeId());
       return stack.activity() == Activity.WAITS_FOR_REPLY
-          ? beganInTime && (focus.isReplyMissing() || !awaitsLaterReply)
+          ? beganInTime && (focus.isReplyMissing() || !awaitsUnrelatedReply)
           : beganInTime || focus.isReplyMissing();
     };
   }
 
+  private Set<Long> causesOfRequests(String node, Predicate<RecordedMessage> condition) {
+    return focus.run().serverMessages().stream()
+        .filter(sent -> sent.src().equals(node) && sent.isRequest() && condition.test(sent))
+        .map(request -> request.origin().causeId())
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static boolean isUnanswered(RecordedMessage request) {
+    return request.reply().filter(RecordedMessage::hasArrived).isEmpty();
+  }
+
   /**
-   * Returns whether a reply arrived before the run's last message was sent. The run may have ended
-   * before the node could read a reply that arrived later.
+   * Returns whether a request's reply arrived after the run's last message was sent. The run may
+   * have ended before the node could read such a reply.
    */
-  private boolean wasReceived(RecordedMessage reply) {
+  private boolean wasAnsweredInLastInstant(RecordedMessage request) {
     List<RecordedMessage> messages = focus.run().messages();
-    return reply.arrivedBefore(messages.get(messages.size() - 1));
+    RecordedMessage last = messages.get(messages.size() - 1);
+    return request
+        .reply()
+        .filter(reply -> reply.hasArrived() && !reply.arrivedBefore(last))
+        .isPresent();
   }
 
   /**
