@@ -301,7 +301,7 @@ class SliceTest {
 
   /**
    * A goroutine of a ticker waits, and the ticker makes another call after the anomaly. If the run
-   * goes on after that call's reply, the goroutine must be waiting for an earlier call's reply.
+   * goes on after that call's reply, an unread reply cannot explain the wait.
    */
   @ParameterizedTest
   @CsvSource({"false, 0", "true, 1"})
@@ -320,7 +320,10 @@ class SliceTest {
         .hasSize(waitCount);
   }
 
-  /** A node's first call is never answered. Like its last call, it has no known cause. */
+  /**
+   * A node's first call is never answered. All calls have {@link Origin#NO_CAUSE}, as those of a
+   * queue or a ticker do.
+   */
   @Test
   void replyOfTheLastInstantDoesNotHideAWaitForAnUnansweredCall() {
     Set<String> nodesThatCalled = new HashSet<>();

@@ -64,14 +64,17 @@ final class Waits {
   }
 
   /**
-   * Rejects the threads that began after the anomaly, may await the reply to a later request, or
-   * have yet to read a reply that has arrived. If a client's reply is missing, the other waits of
-   * later threads still show what held it up.
+   * Rejects the threads that began after the anomaly, or may await the reply to a later request. If
+   * a client's reply is missing, the other waits of later threads still show what held it up.
+   *
+   * <p>A thread that has yet to read a reply of the run's last instant is rejected too, unless an
+   * earlier request with the same cause is unanswered. The threads behind a queue or a ticker share
+   * a cause, and the messages do not show whether such a request has timed out or is still awaited.
    */
   private Predicate<Stack> concernsAnomaly(String node) {
     Set<Long> unrelatedCauses = causesOfRequests(node, this::wasAnsweredInLastInstant);
-    // The threads behind a queue or a ticker share a cause, and one of them may wait forever.
     unrelatedCauses.removeAll(causesOfRequests(node, Waits::isUnanswered));
+    // Later requests are added last, because they hide a wait whatever became of earlier ones.
     unrelatedCauses.addAll(
         causesOfRequests(node, request -> !focus.precedesEnd(request) && isUnanswered(request)));
     return stack -> {
