@@ -72,6 +72,7 @@ final class TrialRunner implements AutoCloseable {
   private final UnconfirmedRuns unconfirmedRuns = new UnconfirmedRuns();
   private final Pursuit pursuit;
   private final PartProgress progress;
+  private final FloodWarning floodWarning;
 
   /** Owns the logs of real processes. */
   private final CleanupScope scope;
@@ -95,6 +96,7 @@ final class TrialRunner implements AutoCloseable {
     judge = new TrialJudge(part, ladder);
     pursuit = new Pursuit(ladder);
     progress = new PartProgress(isSimulated(), System::nanoTime);
+    floodWarning = new FloodWarning(part.name());
     scope = CleanupScope.open();
   }
 
@@ -364,7 +366,7 @@ final class TrialRunner implements AutoCloseable {
       throws IOException {
     Transcript transcript = new Transcript();
     Sweep sweep = newSweep(trial.test());
-    Trace trace = Trace.all(transcript, listener);
+    Trace trace = Trace.all(transcript, listener, floodWarning.watchRun(trial.test().nodeCount()));
     Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
     Path logDirectory = scope.newDirectory();
     Run run;
