@@ -211,6 +211,33 @@ class RefuterTest {
     assertThat(refute(output, events).isEmpty()).isEqualTo(isTrue);
   }
 
+  @ParameterizedTest
+  @CsvSource({"4, 0, true", "0, 0, false", "4, 5, false"})
+  void lateValueFirstArrivesAfterTheRequest(int earlier, int later, boolean isTrue) {
+    String events =
+        """
+        1 delivered n0 n1 {"type":"gossip","messages":[%d]}
+        2 delivered c2 n1 {"type":"read","msg_id":1}
+        3 delivered n0 n1 {"type":"gossip","messages":[%d]}
+        4 delivered n1 c2 {"type":"read_ok","in_reply_to":1,"messages":[]}
+        """
+            .formatted(earlier, later);
+    String fact =
+        "(1) n1 was still catching up: no message had brought it 0 before the read began.";
+    String output =
+        """
+        lost: a value is missing
+
+         2.000 s  c2 → n1 read
+         3.000 s  n0 → n1 gossip (1)
+         4.000 s  n1 → c2 read_ok messages=[]
+
+        """;
+
+    assertThat(refute(output + fact, events))
+        .isEqualTo(isTrue ? List.of() : List.of("false fact: " + fact));
+  }
+
   @Test
   void offsetIsNoReceivedValue() {
     String events =

@@ -8,6 +8,7 @@ import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
@@ -89,6 +90,12 @@ final class ValueFacts {
     }
     Call source = path.source().orElseThrow();
     Optional<RecordedMessage> arrival = findArrival(source, target);
+    if (arrival.isPresent() && cameBehindFinalCall(source, target)) {
+      String sentence =
+          "%s was still catching up: no message had brought it %s before the %s began."
+              .formatted(target.node(), path.describeValue(), target.type());
+      return List.of(Fact.of(Kind.BACKLOG, sentence, arrival.get()));
+    }
     if (arrival.isPresent()) {
       String sentence =
           "%s had received %s from %s before it replied to the %s without it."
@@ -104,8 +111,29 @@ final class ValueFacts {
   }
 
   /**
+   * Returns whether a value that another node has acknowledged first reached a node after its final
+   * call had begun. The handler of that call may then have built its reply before the value came.
+   */
+  private boolean cameBehindFinalCall(Call source, Call target) {
+    List<RecordedMessage> arrivals = path.arrivalsFor(target);
+    return target.request().operation().filter(Operation::isFinal).isPresent()
+        && !source.node().equals(target.node())
+        && !source.hasFailed()
+        && arrivals.stream().noneMatch(arrival -> arrival.arrivedBefore(target.request()))
+        && arrivals.stream().noneMatch(arrival -> wasFetched(arrival, target));
+  }
+
+  /**
+   * Returns whether a message is a store's reply, or the reply to a request that was sent during a
+   * call. The time of such a message only shows when the node asked for the value.
+   */
+  private static boolean wasFetched(RecordedMessage message, Call call) {
+    return message.access().isPresent() || message.request().filter(call::spans).isPresent();
+  }
+
+  /**
    * Checks whether a value first reached a node in the last quarter of the time between the main
-   * phase and the node's final call. A store's reply only shows when the node asked for the value.
+   * phase and the node's final call.
    */
   private Optional<Fact> findBacklog(Deliveries.Delivery last, Call target) {
     RecordedMessage message = last.message();
@@ -119,8 +147,7 @@ final class ValueFacts {
     if (target.isOfMainPhase()
         || finalCallNanos <= quietSinceNanos
         || message.arrivedNanos() < finalCallNanos - (finalCallNanos - quietSinceNanos) / 4
-        || message.access().isPresent()
-        || message.request().filter(target::spans).isPresent()) {
+        || wasFetched(message, target)) {
       return Optional.empty();
     }
     String sentence =
