@@ -299,6 +299,28 @@ class SliceTest {
         .hasSize(waitCount);
   }
 
+  @ParameterizedTest
+  @CsvSource({"lib.rs, lib.rs:114 ← main.rs:21", "main.rs, main.rs:114"})
+  void possibleHolderOfALockIsCitedWithACallerInAnotherFile(String innermostFile, String cited) {
+    Bug bug = BroadcastBug.NEVER_GOSSIPS;
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test().but().timeLimit(1).build()).run(1, transcript);
+    Origin ofWaiter = new Origin(Origin.NO_CAUSE, List.of(new SourceLine("main.rs", 19)));
+    Origin ofHolder =
+        new Origin(
+            Origin.NO_CAUSE,
+            List.of(new SourceLine(innermostFile, 114), new SourceLine("main.rs", 21)));
+    List<ThreadDump.Stack> threads =
+        List.of(
+            new ThreadDump.Stack(true, ThreadDump.Activity.WAITS_FOR_LOCK, ofWaiter),
+            new ThreadDump.Stack(true, ThreadDump.Activity.WAITS_TO_RECEIVE, ofHolder));
+    transcript.dumpedThreads(0, "n0", new ThreadDump(threads));
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().waits())
+        .extracting(wait -> SourceLine.describe(wait.stack()))
+        .containsExactly("main.rs:19", cited);
+  }
+
   /**
    * A goroutine of a ticker waits, and the ticker makes another call after the anomaly. If the run
    * goes on after that call's reply, an unread reply cannot explain the wait.

@@ -163,12 +163,19 @@ final class Waits {
               String waiters = Phrases.count(entry.getValue().size(), noun);
               String sentence =
                   "At the end, %s has %s %s.".formatted(node, waiters, describe(place.activity()));
-              // A thread that merely might hold a lock is worth only one cited line.
-              List<SourceLine> lines =
-                  isSuspect(entry.getValue().get(0)) ? place.stack() : place.stack().subList(0, 1);
-              waits.add(new Wait(sentence, lines));
+              waits.add(new Wait(sentence, linesToCite(entry.getValue().get(0))));
             });
     return waits;
+  }
+
+  /**
+   * A thread that merely might hold a lock is worth only one cited line, unless its lines are in
+   * several files. The innermost line may then be in a library that all threads call.
+   */
+  private List<SourceLine> linesToCite(Stack stack) {
+    List<SourceLine> lines = stack.origin().stack();
+    boolean spansFiles = lines.stream().map(SourceLine::path).distinct().count() > 1;
+    return isSuspect(stack) || spansFiles ? lines : lines.subList(0, 1);
   }
 
   /** Returns the handlers that owed a reply to one of some messages, but sent nothing. */

@@ -41,7 +41,27 @@ class RustStackTest {
             own("handle", "lib.rs", 180));
 
     assertThat(SourceLine.describe(stack.sendingLines())).isEqualTo("broadcast.rs:25");
-    assertThat(SourceLine.describe(stack.waitingLines())).isEqualTo("broadcast.rs:25");
+    assertThat(SourceLine.describe(stack.waitingLines())).isEqualTo("lib.rs:90 ← broadcast.rs:25");
+  }
+
+  @Test
+  void handlerThatWaitsIsCitedAtItsOwnLine() {
+    RustStack stack =
+        stack(
+            library("lock_contended"),
+            own(CLOSURE, "broadcast.rs", 29),
+            own("handle", "lib.rs", 202),
+            own("run", "lib.rs", 182));
+
+    assertThat(SourceLine.describe(stack.waitingLines())).isEqualTo("broadcast.rs:29 ← lib.rs:202");
+  }
+
+  @Test
+  void waitInANodeOfOneFileIsCitedWithItsCaller() {
+    RustStack stack =
+        stack(library("lock_contended"), own("add", "main.rs", 12), own(CLOSURE, "main.rs", 40));
+
+    assertThat(SourceLine.describe(stack.waitingLines())).isEqualTo("main.rs:12 ← 40");
   }
 
   @Test

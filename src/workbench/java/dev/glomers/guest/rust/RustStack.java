@@ -43,28 +43,33 @@ record RustStack(List<Frame> frames) {
    * messages in one function, whose callers say more than it does.
    */
   List<SourceLine> sendingLines() {
-    if (!linesBeyondPlumbing().isEmpty()) {
-      return linesBeyondPlumbing();
+    if (!callersInOtherFiles().isEmpty()) {
+      return callersInOtherFiles();
     }
     boolean hasCallers = allOwnLines().count() > MAX_CITED_LINES;
     return allOwnLines().skip(hasCallers ? 1 : 0).limit(MAX_CITED_LINES).toList();
   }
 
-  /** Returns the lines that best say why the thread is blocked. */
+  /**
+   * Returns the lines that best say why the thread is blocked: the innermost line, and its nearest
+   * caller in another file. Either may be the handler's, because a handler both calls the
+   * protocol's plumbing and is called by it.
+   */
   List<SourceLine> waitingLines() {
-    return linesBeyondPlumbing().isEmpty() ? ownLines() : linesBeyondPlumbing();
+    List<SourceLine> callers = callersInOtherFiles();
+    return callers.isEmpty() ? ownLines() : List.of(ownLines().get(0), callers.get(0));
   }
 
   /**
-   * Returns the lines outside the file of the innermost line, which holds the protocol's plumbing
-   * if other files call it. A {@code main} function that only starts that file does not count.
+   * Returns the lines outside the file of the innermost line. A {@code main} function that only
+   * starts that file does not count.
    */
-  private List<SourceLine> linesBeyondPlumbing() {
-    String plumbing = allOwnLines().findFirst().map(SourceLine::path).orElse("");
+  private List<SourceLine> callersInOtherFiles() {
+    String innermostFile = allOwnLines().findFirst().map(SourceLine::path).orElse("");
     return ownFrames()
         .filter(frame -> !MAIN_FUNCTION.matcher(frame.function()).matches())
         .flatMap(frame -> frame.ownLines().stream())
-        .filter(line -> !line.path().equals(plumbing))
+        .filter(line -> !line.path().equals(innermostFile))
         .distinct()
         .limit(MAX_CITED_LINES)
         .toList();
