@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Checks who is blamed for a value that reaches a node during its final read. Each node lists only
@@ -63,6 +65,21 @@ class LateValueTest {
                             read.rpc("lin-kv", "'type':'read','key':'" + node + "'", reply -> {})));
 
     assertThat(explanation.factKinds()).containsExactly(Fact.Kind.VALUE_RECEIVED);
+  }
+
+  /** Each node sends its values after its peer's message has arrived, as if in answer to it. */
+  @ParameterizedTest
+  @CsvSource({"pull, VALUE_RECEIVED", "gossip, BACKLOG"})
+  void messageOfAnotherTypeMayHavePulledTheValue(String type, Fact.Kind kind) {
+    Explanation explanation =
+        explain(
+            broadcast -> {},
+            read -> {
+              read.sendToPeers("'type':'" + type + "'");
+              read.after(READ_MILLIS / 2, () -> pushValues(read));
+            });
+
+    assertThat(explanation.factKinds()).containsExactly(kind);
   }
 
   private Explanation explain(

@@ -120,7 +120,19 @@ final class ValueFacts {
         && !source.node().equals(target.node())
         && !source.hasFailed()
         && arrivals.stream().noneMatch(arrival -> arrival.arrivedBefore(target.request()))
-        && arrivals.stream().noneMatch(arrival -> wasFetched(arrival, target));
+        && arrivals.stream().noneMatch(arrival -> wasFetched(arrival, target))
+        && arrivals.stream().noneMatch(arrival -> mayAnswerPull(arrival, target));
+  }
+
+  /**
+   * Returns whether a message may answer a pull, although it has no {@code in_reply_to}: during the
+   * call, its sender had already received a message of another type from the call's node. Messages
+   * of the same type are gossip in both directions.
+   */
+  private boolean mayAnswerPull(RecordedMessage message, Call call) {
+    return focus.messagesDuring(call).stream()
+        .filter(pull -> pull.dest().equals(message.src()) && pull.request().isEmpty())
+        .anyMatch(pull -> pull.arrivedBefore(message) && !pull.type().equals(message.type()));
   }
 
   /**
