@@ -18,6 +18,11 @@ final class FloodWarning {
   /** Replies do not count, or nodes that back off would exceed this while they catch up. */
   private static final int MAX_MESSAGES_PER_NODE_AND_SECOND = 1000;
 
+  private static final String WARNING =
+      "%s: %d s after the last request and fault, the nodes still sent over %,d messages in a"
+          + " second, so the tests may take minutes. Let retries wait longer each time, up to about"
+          + " 5 s, or let them share a message.";
+
   private final String part;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
@@ -51,7 +56,7 @@ final class FloodWarning {
           messagesInSecond = 0;
         }
         if (++messagesInSecond > limit && !hasWarned.getAndSet(true)) {
-          warn(second, limit);
+          Notice.print(WARNING.formatted(part, second, limit));
         }
       }
     };
@@ -59,13 +64,5 @@ final class FloodWarning {
 
   private static boolean isReply(Packet packet) {
     return packet.message().inReplyTo() != null;
-  }
-
-  private void warn(long second, int limit) {
-    Notice.print(
-        ("%s: %d s after the last request and fault, the nodes still sent over %,d messages in a"
-                + " second, so the tests may take minutes. Let retries wait longer each time, up"
-                + " to a few seconds, or let them share a message.")
-            .formatted(part, second, limit));
   }
 }
