@@ -127,7 +127,7 @@ final class ValueFacts {
   /**
    * Returns whether a message may answer a pull, although it has no {@code in_reply_to}: during the
    * call, its sender had already received a message of another type from the call's node. Messages
-   * of the same type are gossip in both directions.
+   * of the same type are taken for gossip in both directions, and a relayed pull is not recognized.
    */
   private boolean mayAnswerPull(RecordedMessage message, Call call) {
     return focus.messagesDuring(call).stream()

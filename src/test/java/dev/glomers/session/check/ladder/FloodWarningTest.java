@@ -67,7 +67,8 @@ class FloodWarningTest {
         .singleElement()
         .asString()
         .startsWith("glomers: 6b-txn: 5 s after the last request")
-        .contains("over 2,000 messages", "Let retries wait longer each time, up to about 5 s");
+        .contains(
+            "over 2,000 messages", "Let retries wait longer each time, until they wait about 5 s");
   }
 
   @ParameterizedTest

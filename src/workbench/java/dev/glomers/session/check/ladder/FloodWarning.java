@@ -20,8 +20,8 @@ final class FloodWarning {
 
   private static final String WARNING =
       "%s: %d s after the last request and fault, the nodes still sent over %,d messages in a"
-          + " second, so the tests may take minutes. Let retries wait longer each time, up to about"
-          + " 5 s, or let them share a message.";
+          + " second, so the tests may take minutes. Let retries wait longer each time, until they"
+          + " wait about 5 s, or let them share a message.";
 
   private final String part;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
