@@ -54,6 +54,12 @@ class HintsTest {
     assertThat(explain(bug).hint()).contains(words);
   }
 
+  /** The notice of a flood advises pauses that grow to 5 s, and a learner may read both. */
+  @Test
+  void hintOfABacklogSaysHowShortThePausesMustBe() throws IOException {
+    assertThat(explain("SENDS_ONE_VALUE_AT_A_TIME").hint()).contains("short", "about 5 s");
+  }
+
   /** The value was dropped, but no retry gets through a partition in time for this read. */
   @Test
   void factThatIsNotTheReasonGivesNoHint() throws IOException {

@@ -68,7 +68,18 @@ class FloodWarningTest {
         .asString()
         .startsWith("glomers: 6b-txn: 5 s after the last request")
         .contains(
-            "over 2,000 messages", "Let retries wait longer each time, until they wait about 5 s");
+            "over 2,000 messages", "retries wait longer each time, until they wait about 5 s");
+  }
+
+  /** The count cannot tell retries from endless forwarding, or from polling without a pause. */
+  @Test
+  void noticeDoesNotPresumeThatTheNodesRetry() {
+    send(recoveringRun(2), 5, 2001, "\"type\":\"gossip\"");
+
+    assertThat(notices())
+        .singleElement()
+        .asString()
+        .containsSubsequence("forwarded or repeated without end", "If the nodes retry");
   }
 
   @ParameterizedTest

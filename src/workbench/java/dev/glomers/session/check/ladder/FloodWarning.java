@@ -18,10 +18,12 @@ final class FloodWarning {
   /** Replies do not count, or nodes that back off would exceed this while they catch up. */
   private static final int MAX_MESSAGES_PER_NODE_AND_SECOND = 1000;
 
+  /** The count cannot tell retries from endless forwarding or polling, so the advice fits each. */
   private static final String WARNING =
       "%s: %d s after the last request and fault, the nodes still sent over %,d messages in a"
-          + " second, so the tests may take minutes. Let retries wait longer each time, until they"
-          + " wait about 5 s, or let them share a message.";
+          + " second, so the tests may take minutes. Look for a message that is forwarded or"
+          + " repeated without end. If the nodes retry, let the retries wait longer each time, until"
+          + " they wait about 5 s, or let them share a message.";
 
   private final String part;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
