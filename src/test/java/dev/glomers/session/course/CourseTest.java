@@ -49,4 +49,29 @@ class CourseTest {
     assertThat(lesson.hints()).last().asString().contains("Release the lock");
     assertThat(lesson.hintsForBeans()).isNotEmpty().noneMatch(hint -> hint.contains("lock"));
   }
+
+  /** Only a bean's handlers never interrupt each other. */
+  @Test
+  void part6cAdvisesALockForAllNodesButBeans() {
+    Lesson lesson = Course.lessonOf(Parts.find().get("6c")).orElseThrow();
+
+    assertThat(lesson.hints()).noneMatch(hint -> hint.contains("without interruption"));
+    assertThat(lesson.hints()).last().asString().contains("one lock");
+    assertThat(lesson.hintsForBeans()).isNotEmpty().noneMatch(hint -> hint.contains("lock"));
+  }
+
+  @Test
+  void part6bRulesOutOnlyALockThatTheNodesShare() {
+    assertThat(Course.lessonOf(Parts.find().get("6b")).orElseThrow().hints())
+        .first()
+        .asString()
+        .contains("lock that the two nodes share");
+  }
+
+  /** The command prints a hint without the walkthrough's example, whose nodes it cannot name. */
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void hintNamesNoNodeOfAnExample(Lesson lesson) {
+    assertThat(lesson.hints()).noneMatch(hint -> hint.matches(".*`n\\d+`.*"));
+  }
 }
