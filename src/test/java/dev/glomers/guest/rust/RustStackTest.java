@@ -53,7 +53,23 @@ class RustStackTest {
             own("handle", "lib.rs", 202),
             own("run", "lib.rs", 182));
 
-    assertThat(SourceLine.describe(stack.waitingLines())).isEqualTo("broadcast.rs:29 ← lib.rs:202");
+    assertThat(SourceLine.describe(stack.waitingLines()))
+        .isEqualTo("broadcast.rs:29 ← lib.rs:202 ← 182");
+  }
+
+  /** Waits with the same lines are merged, so two handlers that share a helper must differ. */
+  @Test
+  void waitBehindAHelperKeepsTheLineOfItsHandler() {
+    RustStack stack =
+        stack(
+            library("_ZN3std4sync4mpmc4recv"),
+            own("rpc", "lib.rs", 114),
+            own("deliver", "broadcast.rs", 7),
+            own(CLOSURE, "broadcast.rs", 33),
+            own("handle", "lib.rs", 202));
+
+    assertThat(SourceLine.describe(stack.waitingLines()))
+        .isEqualTo("lib.rs:114 ← broadcast.rs:7 ← 33");
   }
 
   @Test

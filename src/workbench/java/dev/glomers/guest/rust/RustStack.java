@@ -52,12 +52,14 @@ record RustStack(List<Frame> frames) {
 
   /**
    * Returns the lines that best say why the thread is blocked: the innermost line, and its nearest
-   * caller in another file. Either may be the handler's, because a handler both calls the
-   * protocol's plumbing and is called by it.
+   * callers in other files. Any of them may be the handler's, because a handler both calls the
+   * protocol's plumbing, perhaps through a helper function, and is called by that plumbing.
    */
   List<SourceLine> waitingLines() {
     List<SourceLine> callers = callersInOtherFiles();
-    return callers.isEmpty() ? ownLines() : List.of(ownLines().get(0), callers.get(0));
+    return callers.isEmpty()
+        ? ownLines()
+        : Stream.concat(allOwnLines().limit(1), callers.stream()).toList();
   }
 
   /**
