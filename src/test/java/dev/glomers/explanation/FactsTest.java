@@ -2,6 +2,7 @@ package dev.glomers.explanation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.CounterBug;
 import dev.glomers.explanation.corpus.ScriptedBug;
@@ -209,6 +210,47 @@ class FactsTest {
     ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 3, bug.limits());
 
     assertThat(explained.explanation().orElseThrow().factKinds()).contains(Fact.Kind.OVERWRITE);
+  }
+
+  /** The two logs differ only in their last entry, which their usual short texts both omit. */
+  @Test
+  void overwriteShowsTheEntryInWhichTheValuesDiffer() {
+    Consumer<ClientRequest> handler =
+        request -> {
+          switch (request.type()) {
+            case "send" -> appendToStoredObject(request);
+            case "poll" -> request.acknowledge(",'msgs':{}");
+            default ->
+                request.acknowledge(request.type().startsWith("list") ? ",'offsets':{}" : "");
+          }
+        };
+    Bug bug = new ScriptedBug("kafka", 2, handler);
+    OfficialTest test = bug.test().but().with(TestOption.KEY_COUNT, 1).rate(20).build();
+
+    ExplainedRun explained = ExplainedRun.checked(bug.simulation(test), 1, bug.limits());
+
+    assertThat(explained.explanation().orElseThrow().facts())
+        .singleElement()
+        .extracting(Fact::sentence)
+        .asString()
+        .contains("wrote {…,5:7} to", "over the {…,5:6} that");
+  }
+
+  /** Appends without cas to a log that is an object. Sends race once that log has five entries. */
+  private static void appendToStoredObject(ClientRequest send) {
+    String key = "'key':'log-" + send.field("key").asText() + "'";
+    send.rpc(
+        "lin-kv",
+        "'type':'read'," + key,
+        read -> {
+          ObjectNode log = read.<ObjectNode>deepCopy().withObjectProperty("value");
+          int offset = log.size();
+          log.set(String.valueOf(offset), send.field("msg"));
+          String write = "'type':'write'," + key + ",'value':" + log;
+          send.after(
+              offset < 5 ? 0 : 500,
+              () -> send.rpc("lin-kv", write, written -> send.acknowledge(",'offset':" + offset)));
+        });
   }
 
   private static void pollKeyZero(ClientRequest poll) {

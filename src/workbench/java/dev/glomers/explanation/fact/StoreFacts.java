@@ -162,9 +162,9 @@ final class StoreFacts {
         "%s wrote %s to %s without cas, over the %s that %s had written. %s had not read that value."
             .formatted(
                 write.node(),
-                describe(write.result()),
+                bodyText.describeBeside(write.result(), replaced.result(), MAX_VALUE_LENGTH),
                 describeKey(write),
-                describe(replaced.result()),
+                bodyText.describeBeside(replaced.result(), write.result(), MAX_VALUE_LENGTH),
                 replaced.node(),
                 write.node());
     List<RecordedMessage> context = new ArrayList<>(List.of(replaced.request()));

@@ -68,15 +68,27 @@ public final class BodyText {
   private String describeField(
       JsonTree body, String name, String receiver, Set<Long> keys, int length) {
     JsonTree value = body.get(name);
-    String text = describe(value, length);
-    if (text.contains(ELLIPSIS) && value.isArray() && !keys.isEmpty()) {
+    if (value.isArray() && !keys.isEmpty() && isShortened(value, length)) {
       IntPredicate hasKey = i -> keys.stream().anyMatch(value.get(i).get(1)::isInteger);
       return join(value, hasKey, i -> value.get(i).toString());
     }
-    if (text.contains(ELLIPSIS) && value.fieldNames().contains(receiver)) {
+    if (value.fieldNames().contains(receiver) && isShortened(value, length)) {
       return describeFields(value, value.fieldNames().indexOf(receiver), length);
     }
     JsonTree other = body.get(Map.of("from", "to", "to", "from").getOrDefault(name, ""));
+    return describeBeside(value, other, length);
+  }
+
+  private boolean isShortened(JsonTree value, int length) {
+    return describe(value, length).contains(ELLIPSIS);
+  }
+
+  /**
+   * Describes a value that is printed beside another value, such as the one that it replaces. If
+   * shortening would make two different values look equal, the text shows their first difference.
+   */
+  public String describeBeside(JsonTree value, JsonTree other, int length) {
+    String text = describe(value, length);
     boolean looksEqual =
         text.replaceAll("…,|,…", "").equals(describe(other, length).replaceAll("…,|,…", ""));
     return looksEqual && !value.toString().equals(other.toString())
@@ -84,7 +96,7 @@ public final class BodyText {
         : text;
   }
 
-  /** Describes one side of a cas by the first part in which it differs from the other side. */
+  /** Describes a value by the first part in which it differs from another value. */
   private static String describeChange(JsonTree value, JsonTree other) {
     String text = value.toString();
     if (text.length() <= 3 * MIN_VALUE_LENGTH || value.elements().isEmpty()) {
