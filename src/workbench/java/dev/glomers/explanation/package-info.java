@@ -52,8 +52,8 @@
  * <p>A short run is easier to explain, so {@link dev.glomers.explanation.Shrinker} first reduces a
  * failing run to a small one with the same anomaly and facts.
  *
- * <p>No class here knows a workload. If a bug is explained badly, improve the slice or a fact for
- * all workloads, or let the checker's {@link dev.glomers.simulation.workload.Evidence} name more of
- * the operations involved.
+ * <p>Neither the slice nor a fact depends on a particular workload. If a bug is explained badly,
+ * improve the slice or a fact for all workloads, or let the checker's {@link
+ * dev.glomers.simulation.workload.Evidence} name more of the operations involved.
  */
 package dev.glomers.explanation;
