@@ -53,7 +53,8 @@ record RustStack(List<Frame> frames) {
   /**
    * Returns the lines that best say why the thread is blocked: the innermost line, and its nearest
    * callers in other files. Any of them may be the handler's, because a handler both calls the
-   * protocol's plumbing, perhaps through a helper function, and is called by that plumbing.
+   * protocol's plumbing, perhaps through a helper function, and is called by that plumbing. A
+   * handler's line can still be missing, for example behind two nested helper functions.
    */
   List<SourceLine> waitingLines() {
     List<SourceLine> callers = callersInOtherFiles();
