@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StderrErrorsTest {
   private static List<StderrErrors.Report> errorsIn(String stderr) {
     StderrErrors errors = new StderrErrors();
     return stderr.lines().flatMap(line -> errors.accept(line).stream()).toList();
+  }
+
+  private static List<String> framesIn(String stderr) {
+    List<StderrErrors.Report> errors = errorsIn(stderr);
+    assertThat(errors).hasSize(1);
+    return errors.get(0).frames();
   }
 
   @Test
@@ -49,6 +57,87 @@ class StderrErrorsTest {
         .singleElement()
         .extracting(StderrErrors.Report::frames)
         .isEqualTo(List.of("at read (node.js:7:3)"));
+  }
+
+  @Test
+  void framesOfTheJdkShrinkToTheMethodThatTheProgramCalled() {
+    assertThat(
+            framesIn(
+                """
+                java.lang.IndexOutOfBoundsException: Index 0 out of bounds for length 0
+                \tat java.base/jdk.internal.util.Preconditions.outOfBounds(Preconditions.java:64)
+                \tat java.base/jdk.internal.util.Preconditions.checkIndex(Preconditions.java:266)
+                \tat java.base/java.util.Objects.checkIndex(Objects.java:361)
+                \tat java.base/java.util.ArrayList.get(ArrayList.java:427)
+                \tat glomers.Echo.echo(Echo.java:11)
+                """))
+        .containsExactly(
+            "at java.base/java.util.ArrayList.get(ArrayList.java:427)",
+            "at glomers.Echo.echo(Echo.java:11)");
+  }
+
+  @Test
+  void framesOfJacksonAndOfTheJdkShrinkTogether() {
+    assertThat(
+            framesIn(
+                """
+                java.lang.NumberFormatException: For input string: "k"
+                \tat java.base/java.lang.Integer.parseInt(Integer.java:668)
+                \tat com.fasterxml.jackson.databind.ObjectMapper._convert(ObjectMapper.java:4730)
+                \tat com.fasterxml.jackson.databind.ObjectMapper.convertValue(ObjectMapper.java:4673)
+                \tat glomers.Echo.echo(Echo.java:11)
+                """))
+        .containsExactly(
+            "at com.fasterxml.jackson.databind.ObjectMapper.convertValue(ObjectMapper.java:4673)",
+            "at glomers.Echo.echo(Echo.java:11)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\t... 3 more", "Caused by: java.io.IOException"})
+  void framesOfTheJdkShrinkToTheFirstIfNoFrameFollows(String nextLine) {
+    String trace =
+        """
+        java.util.concurrent.TimeoutException
+        \tat java.base/java.util.concurrent.CompletableFuture$Timeout.run(CompletableFuture.java:2920)
+        \tat java.base/java.lang.Thread.run(Thread.java:1583)
+        """;
+
+    assertThat(framesIn(trace + nextLine))
+        .filteredOn(line -> line.startsWith("at "))
+        .singleElement()
+        .asString()
+        .contains("CompletableFuture$Timeout.run");
+  }
+
+  @Test
+  void wrappedExceptionShowsTheLineOfItsCause() {
+    assertThat(
+            framesIn(
+                """
+                java.util.concurrent.CompletionException: java.util.NoSuchElementException
+                \tat java.base/java.util.concurrent.CompletableFuture.encodeThrowable(Unknown Source)
+                \tat java.base/java.lang.Thread.run(Thread.java:840)
+                Caused by: java.util.NoSuchElementException
+                \tat java.base/java.util.Optional.get(Optional.java:143)
+                \tat glomers.Echo.echo(Echo.java:11)
+                \t... 1 more
+                """))
+        .endsWith(
+            "Caused by: java.util.NoSuchElementException",
+            "at java.base/java.util.Optional.get(Optional.java:143)",
+            "at glomers.Echo.echo(Echo.java:11)");
+  }
+
+  @Test
+  void framesOfTheJdkDoNotChangeAFullReport() {
+    String ownFrame = "at glomers.Echo.echo(Echo.java:11)";
+    String trace =
+        "java.lang.IllegalStateException\n"
+            + ("\t" + ownFrame + "\n").repeat(4)
+            + "\tat java.base/java.util.ArrayList.forEach(ArrayList.java:1511)\n".repeat(2)
+            + "\tat glomers.Node.handle(Node.java:200)";
+
+    assertThat(framesIn(trace)).hasSize(4).containsOnly(ownFrame);
   }
 
   @Test

@@ -17,6 +17,10 @@ public final class StderrErrors {
   private static final Pattern NEVER_AWAITED =
       Pattern.compile("RuntimeWarning: coroutine .* was never awaited");
 
+  /** Matches a frame of the JDK or of Jackson, either of which can fill a report by itself. */
+  private static final Pattern LIBRARY_FRAME =
+      Pattern.compile("at (java\\.base/|com\\.fasterxml\\.jackson\\.)");
+
   private static final String PYTHON_TRACEBACK = "Traceback (most recent call last)";
   private static final int MAX_FRAME_LINES = 4;
 
@@ -24,6 +28,12 @@ public final class StderrErrors {
   public static final class Report {
     private final String headline;
     private final List<String> frames;
+
+    /**
+     * While library frames arrive in a row, this field holds the latest of them, and {@link
+     * #frames} ends with the first.
+     */
+    private @Nullable String libraryFrame;
 
     private Report(String headline, List<String> frames) {
       this.headline = headline;
@@ -38,9 +48,24 @@ public final class StderrErrors {
       return List.copyOf(frames);
     }
 
+    /**
+     * Keeps one of several library frames in a row. If another frame follows them, it keeps the
+     * last, which is the method that the program called. Otherwise it keeps the first, which may be
+     * the only clue.
+     */
     private synchronized void addFrame(String line) {
+      boolean isOfLibrary = LIBRARY_FRAME.matcher(line).lookingAt();
+      if (libraryFrame != null && isOfLibrary) {
+        libraryFrame = line;
+        return;
+      }
+      if (libraryFrame != null && line.startsWith("at ")) {
+        frames.set(frames.size() - 1, libraryFrame);
+      }
+      libraryFrame = null;
       if (frames.size() < MAX_FRAME_LINES) {
         frames.add(line);
+        libraryFrame = isOfLibrary ? line : null;
       }
     }
   }
@@ -51,13 +76,13 @@ public final class StderrErrors {
   /** The first line of a Rust panic, whose reason is on the next line. */
   private @Nullable String panicLocation;
 
-  /** The error to which indented lines belong, until some other line comes. */
+  /** The error to which indented lines and Java's causes belong, until some other line comes. */
   private @Nullable Report current;
 
   /** Takes the next line of stderr, and returns an error if this line names one. */
   public Optional<Report> accept(String line) {
     boolean isIndented = line.startsWith(" ") || line.startsWith("\t");
-    if (isIndented) {
+    if (isIndented || line.startsWith("Caused by: ")) {
       addFrame(Quotes.abbreviate(line.strip()));
       return Optional.empty();
     }
