@@ -12,6 +12,7 @@ import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.explanation.recording.Transcript.LogEntry;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +50,9 @@ public final class Explainer {
 
   private static final int MAX_LOG_LINES = 3;
   private static final int MAX_LOG_LINE_LENGTH = 200;
+
+  /** Matches a log line that, after the node's ID, is indented or names an exception's cause. */
+  private static final Pattern REST_OF_STACK_TRACE = Pattern.compile("\\S+: (\\s|Caused by: )");
 
   private static final Set<Fact.Kind> FACTS_OF_LOCAL_BUGS =
       Set.of(Fact.Kind.VALUE_RECEIVED, Fact.Kind.VALUE_NOT_SENT, Fact.Kind.UNANSWERED);
@@ -211,22 +216,48 @@ public final class Explainer {
     return facts.stream().map(Fact::kind).allMatch(FACTS_OF_LOCAL_BUGS::contains);
   }
 
-  /** Returns what the failing node logged last, unless the anomaly already quotes its stderr. */
+  /**
+   * Returns what the failing node logged last, unless the anomaly already quotes its stderr. If the
+   * log ends with a stack trace, the result is the start of that trace.
+   */
   private static List<String> lastLogLines(Focus focus) {
-    List<Transcript.LogEntry> entries =
+    List<LogEntry> entries =
         focus.run().transcript().log().stream()
             .filter(entry -> focus.failingNode().filter(entry.node()::equals).isPresent())
             .filter(entry -> entry.timeNanos() <= focus.endNanos() && focus.violator().isEmpty())
             .toList();
+    List<String> lastLines =
+        entries.stream()
+            .skip(Math.max(0, entries.size() - MAX_LOG_LINES))
+            .map(Explainer::quote)
+            .toList();
     return entries.stream()
-        .skip(Math.max(0, entries.size() - MAX_LOG_LINES))
-        .map(
-            entry ->
-                Phrases.time(entry.timeNanos())
-                    + "  "
-                    + BodyText.cut(
-                        entry.text().lines().findFirst().orElse(""), MAX_LOG_LINE_LENGTH))
-        .toList();
+        .filter(entry -> !REST_OF_STACK_TRACE.matcher(entry.text()).lookingAt())
+        .reduce((earlier, later) -> later)
+        .flatMap(entry -> quoteException(entry, focus.run().transcript()))
+        .orElse(lastLines);
+  }
+
+  /**
+   * Quotes a log line with its innermost frames, if the line names an exception of Java or
+   * JavaScript. Their stack traces end with the outermost frames, which say nothing about the
+   * cause.
+   *
+   * <p>Exceptions are recorded with a delay, so the line is matched by its text. Two exceptions
+   * with the same text can therefore be confused, and an exception at the very end of a run is
+   * missing.
+   */
+  private static Optional<List<String>> quoteException(LogEntry line, Transcript transcript) {
+    return transcript.errors().stream()
+        .filter(error -> line.text().equals(error.node() + ": " + error.text()))
+        .filter(error -> error.frames().stream().anyMatch(frame -> frame.startsWith("at ")))
+        .reduce((earlier, later) -> later)
+        .map(error -> Stream.concat(Stream.of(quote(line)), error.frames().stream()).toList());
+  }
+
+  private static String quote(LogEntry entry) {
+    String firstLine = entry.text().lines().findFirst().orElse("");
+    return Phrases.time(entry.timeNanos()) + "  " + BodyText.cut(firstLine, MAX_LOG_LINE_LENGTH);
   }
 
   private static List<CitedLine> citedLines(

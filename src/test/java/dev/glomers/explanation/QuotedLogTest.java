@@ -1,0 +1,84 @@
+package dev.glomers.explanation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.explanation.corpus.ScriptedBug;
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.Figures;
+import dev.glomers.simulation.Run;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests which lines of its log are quoted for a node whose error reply repeats its exception. */
+class QuotedLogTest {
+  private static final String ERROR = "AssertionError";
+  private static final String OWN_FRAME = "at glomers.Echo.echo(Echo.java:11)";
+  private static final String STACK_TRACE =
+      """
+      AssertionError
+      \tat glomers.Echo.echo(Echo.java:11)
+      \tat glomers.Node.handle(Node.java:200)
+      \tat java.base/java.lang.Thread.run(Thread.java:840)
+      """;
+
+  private static final ScriptedBug REPLIES_WITH_ERROR =
+      new ScriptedBug(
+          "echo", 1, request -> request.reply("'type':'error','code':13,'text':'" + ERROR + "'"));
+
+  private final Transcript transcript = new Transcript();
+  private final Run run =
+      REPLIES_WITH_ERROR.simulation(REPLIES_WITH_ERROR.test()).run(1, transcript);
+
+  private List<String> quotationOf(String stderr) {
+    stderr.lines().forEach(line -> transcript.keptStderr(0, "n0", "n0: " + line));
+    return Explainer.explain(run, transcript, Figures.NONE).orElseThrow().log();
+  }
+
+  @Test
+  void stackTraceIsQuotedFromItsStart() {
+    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
+
+    assertThat(quotationOf("starting\n" + STACK_TRACE))
+        .containsExactly("0.000 s  n0: " + ERROR, OWN_FRAME);
+  }
+
+  @Test
+  void causeBelongsToItsStackTrace() {
+    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
+
+    assertThat(quotationOf(STACK_TRACE + "Caused by: java.io.IOException\n\t... 3 more"))
+        .containsExactly("0.000 s  n0: " + ERROR, OWN_FRAME);
+  }
+
+  @Test
+  void framesComeFromTheLastExceptionWithTheSameNodeAndText() {
+    transcript.raised(0, "n0", ERROR, List.of("at an earlier exception"));
+    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
+    transcript.raised(0, "n0", "TypeError", List.of("at another exception"));
+    transcript.raised(0, "n1", ERROR, List.of("at another node"));
+
+    assertThat(quotationOf(STACK_TRACE)).containsExactly("0.000 s  n0: " + ERROR, OWN_FRAME);
+  }
+
+  @Test
+  void logThatGoesOnAfterAStackTraceIsQuotedFromItsEnd() {
+    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
+
+    assertThat(quotationOf(STACK_TRACE + "retrying")).hasSize(3).endsWith("0.000 s  n0: retrying");
+  }
+
+  /** Python writes the innermost frame and the exception last. */
+  @Test
+  void pythonTracebackIsQuotedFromItsEnd() {
+    transcript.raised(0, "n0", ERROR, List.of("File \"echo.py\", line 9, in echo", "assert False"));
+    String traceback =
+        """
+        Traceback (most recent call last):
+          File "echo.py", line 9, in echo
+            assert False
+        AssertionError
+        """;
+
+    assertThat(quotationOf(traceback)).hasSize(3).endsWith("0.000 s  n0: " + ERROR);
+  }
+}
