@@ -1,6 +1,7 @@
 package glomers;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,11 +29,14 @@ record Store(Node node, String name, Duration timeout) {
 
   /**
    * Sets a key to {@code to} if its value is {@code from}, or if the key does not exist. Returns
-   * whether the store did so.
+   * whether the store did so. For a key that may be missing, {@code from} can be null.
    */
   boolean cas(String key, Object from, Object to) {
+    Map<String, Object> body =
+        new HashMap<>(Map.of("type", "cas", "key", key, "to", to, "create_if_not_exists", true));
+    body.put("from", from); // Map.of refuses null.
     try {
-      call(Map.of("type", "cas", "key", key, "from", from, "to", to, "create_if_not_exists", true));
+      call(body);
       return true;
     } catch (RpcException e) {
       if (e.code == RpcException.PRECONDITION_FAILED) {
