@@ -60,6 +60,13 @@ class HintsTest {
     assertThat(explain("SENDS_ONE_VALUE_AT_A_TIME").hint()).contains("short", "about 5 s");
   }
 
+  /** A node that gossips every 5 s keeps that bound, and can still be too slow. */
+  @Test
+  void hintOfABacklogAsksForShorterPausesOverSeveralHops() throws IOException {
+    assertThat(explain("SENDS_ONE_VALUE_AT_A_TIME").hint())
+        .contains("less if a value needs several hops");
+  }
+
   /** The value was dropped, but no retry gets through a partition in time for this read. */
   @Test
   void factThatIsNotTheReasonGivesNoHint() throws IOException {

@@ -114,7 +114,8 @@ final class FactHints {
           when(
               shows(Symptom.LOSS),
               "The nodes must catch up before the final reads. Send a peer all that it lacks at"
-                  + " once, and keep the pauses between retries short: at most about 5 s.");
+                  + " once, and keep the pauses between retries short: at most about 5 s, and"
+                  + " less if a value needs several hops.");
       case VALUE_DROPPED -> when(shows(Symptom.LOSS), RETRY);
       case DROPPED_FOR_GOOD ->
           shows(Symptom.FAILED_CALL)

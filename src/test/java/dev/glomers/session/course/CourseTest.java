@@ -60,6 +60,16 @@ class CourseTest {
     assertThat(lesson.hintsForBeans()).isNotEmpty().noneMatch(hint -> hint.contains("lock"));
   }
 
+  /** If each node has its own key, a lock is the whole fix for an update that its threads lose. */
+  @Test
+  void part4RulesOutALockOnlyForAKeyThatTheNodesShare() {
+    assertThat(Course.lessonOf(Parts.find().get("4")).orElseThrow().hints())
+        .filteredOn(hint -> hint.contains("lock inside a node"))
+        .singleElement()
+        .asString()
+        .startsWith("If two nodes write to the same key");
+  }
+
   @Test
   void part6bRulesOutOnlyALockThatTheNodesShare() {
     assertThat(Course.lessonOf(Parts.find().get("6b")).orElseThrow().hints())
