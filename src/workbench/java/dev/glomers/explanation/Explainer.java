@@ -218,7 +218,8 @@ public final class Explainer {
 
   /**
    * Returns what the failing node logged last, unless the anomaly already quotes its stderr. If the
-   * log ends with a stack trace, the result is the start of that trace.
+   * log ends with the stack trace of a recorded Java or JavaScript exception, the result is the
+   * start of that trace.
    */
   private static List<String> lastLogLines(Focus focus) {
     List<LogEntry> entries =
