@@ -8,6 +8,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StderrErrorsTest {
+  private static final String RETHROWING_FRAME = "at glomers.Echo.echo(Echo.java:16)";
+
+  /** An exception with more frames than a report shows. */
+  private static final String FULL_WRAPPER =
+      "java.lang.RuntimeException: echo failed\n" + ("\t" + RETHROWING_FRAME + "\n").repeat(5);
+
+  private static final String CAUSE_IN_JACKSON =
+      """
+      Caused by: com.fasterxml.jackson.core.JsonParseException: Unexpected character
+       at [Source: UNKNOWN; line: 1, column: 2]
+      \tat com.fasterxml.jackson.core.JsonParser._constructError(JsonParser.java:2584)
+      \t... 5 more
+      """;
+
   private static List<StderrErrors.Report> errorsIn(String stderr) {
     StderrErrors errors = new StderrErrors();
     return stderr.lines().flatMap(line -> errors.accept(line).stream()).toList();
@@ -125,7 +139,74 @@ class StderrErrorsTest {
         .endsWith(
             "Caused by: java.util.NoSuchElementException",
             "at java.base/java.util.Optional.get(Optional.java:143)",
-            "at glomers.Echo.echo(Echo.java:11)");
+            "at glomers.Echo.echo(Echo.java:11)",
+            "... 1 more");
+  }
+
+  @Test
+  void causeIsShownAfterAWrapperThatFillsTheReport() {
+    assertThat(
+            framesIn(
+                FULL_WRAPPER
+                    + """
+                    Caused by: java.lang.NullPointerException
+                    \tat java.base/java.util.Objects.requireNonNull(Objects.java:209)
+                    \tat java.base/java.util.Map.of(Map.java:1373)
+                    \tat glomers.Echo.echo(Echo.java:14)
+                    \tat glomers.Echo.lambda$main$0(Echo.java:9)
+                    \t... 5 more
+                    """))
+        .containsExactly(
+            RETHROWING_FRAME,
+            RETHROWING_FRAME,
+            RETHROWING_FRAME,
+            RETHROWING_FRAME,
+            "Caused by: java.lang.NullPointerException",
+            "at java.base/java.util.Map.of(Map.java:1373)",
+            "at glomers.Echo.echo(Echo.java:14)",
+            "at glomers.Echo.lambda$main$0(Echo.java:9)");
+  }
+
+  @Test
+  void causeThatLiesInALibraryDoesNotLengthenAFullReport() {
+    assertThat(framesIn(FULL_WRAPPER + CAUSE_IN_JACKSON)).hasSize(4).containsOnly(RETHROWING_FRAME);
+  }
+
+  @Test
+  void causeThatLiesInALibraryIsShownAfterAShortWrapper() {
+    assertThat(
+            framesIn("java.lang.RuntimeException\n\t" + RETHROWING_FRAME + "\n" + CAUSE_IN_JACKSON))
+        .contains("Caused by: com.fasterxml.jackson.core.JsonParseException: Unexpected character");
+  }
+
+  @Test
+  void reportShowsTheFirstTwoCausesThatHaveAFrameOfTheProgram() {
+    String causes =
+        """
+        Caused by: java.io.IOException: first
+        \tat glomers.Echo.first(Echo.java:21)
+        Caused by: java.io.IOException: second
+        \tat glomers.Echo.second(Echo.java:22)
+        Caused by: java.io.IOException: third
+        \tat glomers.Echo.third(Echo.java:23)
+        """;
+
+    assertThat(framesIn(FULL_WRAPPER + CAUSE_IN_JACKSON + causes))
+        .filteredOn(line -> line.startsWith("Caused by: "))
+        .containsExactly(
+            "Caused by: java.io.IOException: first", "Caused by: java.io.IOException: second");
+  }
+
+  @Test
+  void causeOfASuppressedExceptionStartsNoSection() {
+    String suppressed =
+        """
+        \tSuppressed: java.io.IOException: close failed
+        \tCaused by: java.io.IOException: disk full
+        \t\tat glomers.Echo.close(Echo.java:30)
+        """;
+
+    assertThat(framesIn(FULL_WRAPPER + suppressed)).hasSize(4).containsOnly(RETHROWING_FRAME);
   }
 
   @Test

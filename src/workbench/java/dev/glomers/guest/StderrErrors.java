@@ -21,12 +21,59 @@ public final class StderrErrors {
   private static final Pattern LIBRARY_FRAME =
       Pattern.compile("at (java\\.base/|com\\.fasterxml\\.jackson\\.)");
 
+  /** Begins the line in which Jackson names a position in its input. That line is no frame. */
+  private static final String JACKSON_POSITION = "at [Source: ";
+
+  private static final String JAVA_CAUSE = "Caused by: ";
   private static final String PYTHON_TRACEBACK = "Traceback (most recent call last)";
   private static final int MAX_FRAME_LINES = 4;
+  private static final int MAX_CAUSES = 2;
 
   /** An error. Except in Python, its frames follow its headline, and so are added later. */
   public static final class Report {
     private final String headline;
+
+    /** The section of the error itself, followed by one section for each of Java's causes. */
+    private final List<Section> sections = new ArrayList<>();
+
+    private Report(String headline, List<String> frames) {
+      this.headline = headline;
+      sections.add(new Section(frames));
+    }
+
+    String headline() {
+      return headline;
+    }
+
+    /**
+     * Returns the error's own frames, followed by its first causes. If the error's own section is
+     * full, a cause must show a frame of the program. A cause that lies wholly in a library would
+     * usually just repeat the headline.
+     */
+    synchronized List<String> frames() {
+      Section own = sections.get(0);
+      List<String> frames = new ArrayList<>(own.frames);
+      sections.stream()
+          .skip(1)
+          .filter(cause -> !own.isFull() || cause.hasFrameOfProgram())
+          .limit(MAX_CAUSES)
+          .forEach(cause -> frames.addAll(cause.frames));
+      return List.copyOf(frames);
+    }
+
+    private synchronized void addFrame(String line, boolean startsCause) {
+      if (startsCause) {
+        sections.add(new Section(List.of()));
+      }
+      sections.get(sections.size() - 1).addFrame(line);
+    }
+  }
+
+  /**
+   * The first lines of an error's stack trace, or of one of its causes. Each section has its own
+   * limit, because either an exception or its cause may hold the program's faulty line.
+   */
+  private static final class Section {
     private final List<String> frames;
 
     /**
@@ -35,17 +82,19 @@ public final class StderrErrors {
      */
     private @Nullable String libraryFrame;
 
-    private Report(String headline, List<String> frames) {
-      this.headline = headline;
+    Section(List<String> frames) {
       this.frames = new ArrayList<>(frames);
     }
 
-    String headline() {
-      return headline;
+    boolean isFull() {
+      return frames.size() >= MAX_FRAME_LINES;
     }
 
-    synchronized List<String> frames() {
-      return List.copyOf(frames);
+    /** Returns whether this section shows a frame outside the JDK and Jackson. */
+    boolean hasFrameOfProgram() {
+      return frames.stream()
+          .filter(line -> line.startsWith("at ") && !line.startsWith(JACKSON_POSITION))
+          .anyMatch(frame -> !LIBRARY_FRAME.matcher(frame).lookingAt());
     }
 
     /**
@@ -53,7 +102,7 @@ public final class StderrErrors {
      * last, which is the method that the program called. Otherwise it keeps the first, which may be
      * the only clue.
      */
-    private synchronized void addFrame(String line) {
+    void addFrame(String line) {
       boolean isOfLibrary = LIBRARY_FRAME.matcher(line).lookingAt();
       if (libraryFrame != null && isOfLibrary) {
         libraryFrame = line;
@@ -63,7 +112,7 @@ public final class StderrErrors {
         frames.set(frames.size() - 1, libraryFrame);
       }
       libraryFrame = null;
-      if (frames.size() < MAX_FRAME_LINES) {
+      if (!isFull()) {
         frames.add(line);
         libraryFrame = isOfLibrary ? line : null;
       }
@@ -82,15 +131,16 @@ public final class StderrErrors {
   /** Takes the next line of stderr, and returns an error if this line names one. */
   public Optional<Report> accept(String line) {
     boolean isIndented = line.startsWith(" ") || line.startsWith("\t");
-    if (isIndented || line.startsWith("Caused by: ")) {
-      addFrame(Quotes.abbreviate(line.strip()));
+    boolean startsCause = line.startsWith(JAVA_CAUSE);
+    if (isIndented || startsCause) {
+      addFrame(Quotes.abbreviate(line.strip()), startsCause);
       return Optional.empty();
     }
     current = recognize(Quotes.abbreviate(line));
     return Optional.ofNullable(current);
   }
 
-  private void addFrame(String frame) {
+  private void addFrame(String frame, boolean startsCause) {
     // Python marks the failing expression with a line of carets, which is useless without indents.
     if (traceback != null && !frame.matches("[~^]*")) {
       traceback.add(frame);
@@ -98,7 +148,7 @@ public final class StderrErrors {
         traceback.remove(0);
       }
     } else if (traceback == null && current != null) {
-      current.addFrame(frame);
+      current.addFrame(frame, startsCause);
     }
   }
 
