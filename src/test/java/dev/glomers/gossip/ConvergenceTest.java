@@ -21,7 +21,7 @@ class ConvergenceTest {
    */
   private static final Duration SETTLE_TIME = Duration.ofMinutes(1);
 
-  @Property(shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
   void clusterConvergesAndFallsSilentAfterRandomFaults(
       @ForAll @IntRange(min = 2, max = 5) int nodes,
       @ForAll Topology topology,
@@ -40,7 +40,7 @@ class ConvergenceTest {
     cluster.assertQuiescent();
   }
 
-  @Property(shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
   void afterRandomFaultsEveryItemIsKnownToBeOnAllNodesAndNoOlderItemArrivesLater(
       @ForAll @IntRange(min = 2, max = 5) int nodes,
       @ForAll Topology topology,

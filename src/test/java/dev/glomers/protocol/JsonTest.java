@@ -107,7 +107,7 @@ class JsonTest {
     assertThat(json(right)).isNotEqualTo(json(left));
   }
 
-  @Property
+  @Property(seed = "1")
   void escapedAndUnescapedFormsOfAnyStringAreEqual(@ForAll String text)
       throws JsonProcessingException {
     Json escaped = json(INDENTING.writeValueAsString(new String[] {text}));

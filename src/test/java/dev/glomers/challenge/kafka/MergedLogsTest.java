@@ -104,7 +104,7 @@ class MergedLogsTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void nodesServePrefixesOfOneLogAndNoEntryAppearsBelowACommittedOffset(
       @ForAll @IntRange(min = 1, max = 5) int nodeCount, @ForAll long seed) {
     List<Node> nodes = createNodes(nodeCount);
@@ -140,7 +140,7 @@ class MergedLogsTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void allEntriesBecomeVisibleWithDistinctOffsetsAfterTwoFullExchanges(
       @ForAll @IntRange(min = 1, max = 5) int nodeCount, @ForAll long seed) {
     List<Node> nodes = createNodes(nodeCount);

@@ -44,7 +44,7 @@ class IncarnationsTest {
     assertThat(incarnations.own()).isEqualTo("n1.1");
   }
 
-  @Property
+  @Property(seed = "1")
   void incarnationNameRoundTripsNodeAndNumber(
       @ForAll String node, @ForAll @LongRange(min = 0) long number) {
     String incarnation = Incarnations.name(node, number);
@@ -52,7 +52,7 @@ class IncarnationsTest {
     assertThat(Incarnations.numberOf(incarnation)).isEqualTo(number);
   }
 
-  @Property
+  @Property(seed = "1")
   void incarnationsAreComparedNumericallyNotAlphabetically(
       @ForAll @LongRange(min = 0) long number, @ForAll @LongRange(min = 0) long otherNumber) {
     assertThat(

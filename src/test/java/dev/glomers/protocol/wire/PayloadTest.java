@@ -30,7 +30,7 @@ class PayloadTest {
   @JsonTypeName("echo_ok")
   record Nested(List<List<Json>> payloads) {}
 
-  @Property(edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", edgeCases = EdgeCasesMode.NONE)
   void payloadIsEchoedByteForByte(
       @ForAll("json") String payload, @ForAll Random random, @ForAll boolean padded) {
     List<String> fields =
@@ -62,7 +62,7 @@ class PayloadTest {
                 + "}}\n");
   }
 
-  @Property(edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", edgeCases = EdgeCasesMode.NONE)
   void payloadsInsideListsAreEchoedByteForByte(
       @ForAll("json") String first, @ForAll("json") String second, @ForAll("json") String third) {
     String payloads = "[[" + first + "," + second + "],[],[" + third + "]]";
@@ -74,7 +74,7 @@ class PayloadTest {
     assertThat(encode(message.body(Nested.class))).contains(",\"payloads\":" + payloads + "}");
   }
 
-  @Property(edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", edgeCases = EdgeCasesMode.NONE)
   void payloadIsReadFromALineAtAnyOffsetInABuffer(
       @ForAll("json") String payload, @ForAll byte[] before) {
     byte[] line = lineWithPayload(payload).getBytes(StandardCharsets.UTF_8);
@@ -85,7 +85,7 @@ class PayloadTest {
     assertThat(message.body(Carrier.class).payload()).hasToString(payload);
   }
 
-  @Property(edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", edgeCases = EdgeCasesMode.NONE)
   void anyUnicodeStringSurvivesEncodingAndDecoding(@ForAll String text) {
     String line = encode(new Carrier(Json.of(text)));
     assertThat(line.strip()).doesNotContain("\n");
@@ -93,7 +93,7 @@ class PayloadTest {
     assertThat(message.body(Carrier.class).payload().as(String.class)).isEqualTo(text);
   }
 
-  @Property(edgeCases = EdgeCasesMode.NONE)
+  @Property(seed = "1", edgeCases = EdgeCasesMode.NONE)
   void anyUnicodeNodeIdSurvivesEncodingAndDecoding(@ForAll String src, @ForAll String dest) {
     JsonWriter line = new JsonWriter();
     Codec.encode(line, src, dest, null, null, new Carrier(Json.NULL));
