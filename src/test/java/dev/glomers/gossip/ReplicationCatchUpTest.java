@@ -92,10 +92,25 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   }
 
   @Test
-  void nodeThatReceivedABatchSendsNoStartupSyncRequests() {
+  void nodeThatReceivedAnItemSendsNoStartupSyncRequests() {
+    Replication node = startLeaf();
+    deliverItem(node, "n0", 1);
+    assertThat(advanceMillis(60_000)).containsExactly("batch to n0");
+  }
+
+  @Test
+  void nodeThatReceivedOnlyAnEmptyBatchStillAsksForItems() {
     Replication node = startMeshNode();
-    deliverEmptyBatch(node, "n0");
-    assertThat(advanceMillis(60_000)).isEmpty();
+    deliverEmptyBatch(node, "n2");
+    assertThat(advanceMillis(5600)).containsExactly("sync request to n0");
+  }
+
+  @Test
+  void nodeThatDiscardedABatchForItsEarlierIncarnationStillAsksForItems() {
+    Replication node = startMeshNode();
+    node.onBatch("n2", itemBatchFrom("n2", 2).to("n1.0").build());
+    deliverSyncReply(node, "n2");
+    assertThat(advanceMillis(5600)).containsExactly("sync request to n0");
   }
 
   @Test

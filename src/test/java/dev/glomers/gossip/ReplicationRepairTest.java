@@ -128,8 +128,11 @@ class ReplicationRepairTest extends ScriptedPeers {
   void silentPeerIsSuspectedOnlyAfterSyncRequestWasRetried() {
     time.advance(Duration.ofSeconds(1));
     Replication node = startMeshNode();
-    deliverEmptyBatch(node, "n0");
-    deliverEmptyBatch(node, "n2");
+    // A node that has caught up sends no requests for its first items.
+    node.catchUp();
+    deliverSyncReply(node, "n0");
+    deliverSyncReply(node, "n2");
+    sent.clear();
     node.onBatch("n0", timedBatchFrom("n0").to("n1.0").build());
     assertThat(sent).containsExactly("sync request to n0");
     assertThat(advanceMillis(160)).containsExactly("sync request to n0");

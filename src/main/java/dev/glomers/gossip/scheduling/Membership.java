@@ -126,13 +126,20 @@ public final class Membership {
     return false;
   }
 
-  /** Returns whether a peer relies on this node for arrivals that some third node may lack. */
+  /**
+   * Returns whether a peer relies on this node for arrivals that some third node may lack. A leaf
+   * goes by its hub alone, which is responsible for the other nodes. The leaf must not wait for a
+   * peer that once chose it as hub, because it does not probe that peer after suspecting it.
+   */
   boolean isRelayingFor(Peer peer) {
     if (!isStar || peer.id().equals(role.hub())) {
       return false;
     }
-    return isAnyTargetBehindExcept(peer)
-        || (!role.isOwnHub() && meet(role.hub()).progress().isRelaying());
+    if (role.isOwnHub()) {
+      return isAnyTargetBehindExcept(peer);
+    }
+    Peer hub = meet(role.hub());
+    return hub.progress().isBehind() || hub.progress().isRelaying();
   }
 
   /**

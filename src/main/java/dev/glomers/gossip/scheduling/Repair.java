@@ -21,12 +21,19 @@ import java.util.concurrent.CompletionStage;
  * request: the reply shows which arrivals each side lacks, and a missing reply drives the peer's
  * {@link FailureDetector}. When a peer becomes suspected or recovers, the hub is elected again.
  *
- * <p>Two timers drive the repairs. {@link #checkTimeouts} runs often and looks for overdue
- * messages. {@link #probe} runs once per retry interval and contacts peers that are silent.
+ * <p>Three timers drive the repairs. {@link #checkTimeouts} runs often and looks for overdue
+ * messages. {@link #probe} runs once per retry interval and contacts peers that are silent. {@link
+ * #probeFirstNode} runs rarely and makes sure that the first node of a star learns of a restart.
  */
 public final class Repair {
   /** The period at which {@link #checkTimeouts} must be called. */
   public static final Duration CHECK_INTERVAL = Duration.ofMillis(80);
+
+  /**
+   * The period of {@link #probeFirstNode}. It is long because every leaf may probe the same node,
+   * which may be down for good, or may have to answer each probe with all of its items.
+   */
+  private static final Duration FIRST_NODE_PROBE_INTERVAL = Duration.ofSeconds(10);
 
   /** The peers from which a {@linkplain #catchUp catch-up} needs a batch before it completes. */
   public enum CatchUpFrom {
@@ -47,8 +54,9 @@ public final class Repair {
   private final Outbox outbox;
 
   /**
-   * Whether this node has received no batch since its start, and so cannot tell whether the cluster
-   * has items. The phase also ends with a catch-up, or once every peer has been sent a request.
+   * Whether this node cannot tell yet whether the cluster has items. The phase ends when a batch or
+   * a sync reply leaves this node with an arrival, when a catch-up completes, or once every peer
+   * has been sent a request.
    */
   private boolean bootstrapping = true;
 
@@ -66,7 +74,10 @@ public final class Repair {
   /** The catch-ups that are in progress, oldest first. */
   private final List<CatchUp> catchUps = new ArrayList<>();
 
-  /** The round-robin counter that selects the peer for the next probe. */
+  /** How many peers this node has asked for items while {@link #bootstrapping}. */
+  private int bootstrapRequestCount;
+
+  /** The round-robin counter that selects the peers for {@link #probeSuspects}. */
   private int probeCount;
 
   /** The round-robin counter that selects the next peer from which to measure a round trip. */
@@ -87,6 +98,7 @@ public final class Repair {
     endOfRelayingDelay =
         max(config.ackDelay(), config.interval()).plus(scale(config.retryInterval(), 2));
     scheduler.every(config.retryInterval(), this::probe);
+    scheduler.every(FIRST_NODE_PROBE_INTERVAL, this::probeFirstNode);
   }
 
   /**
@@ -137,7 +149,10 @@ public final class Repair {
 
   /** Schedules a retransmission if the peer's batch shows that the last batch to it was lost. */
   public void onBatch(Peer peer) {
-    bootstrapping = false;
+    // An empty or discarded batch does not show whether the other nodes hold items.
+    if (replica.arrivalCount() > 0) {
+      bootstrapping = false;
+    }
     if (membership.role().isTarget(peer)
         && !peer.progress().hasAckedAllSent()
         && peer.traffic().peerMissedLastMessage(scheduler.now(), config.guard())) {
@@ -179,7 +194,7 @@ public final class Repair {
       if (peer.detector().hasTimedOut(now)) {
         onTimeout(peer);
       }
-      // Only probe() contacts a suspect, at the slower retry interval.
+      // Only the probes contact a suspect, at their slower intervals.
       if (!peer.detector().isSuspected()) {
         requestSyncIfOverdue(peer, now);
         // The report comes last, because the header of a sync request makes it unnecessary.
@@ -295,19 +310,39 @@ public final class Repair {
     }
   }
 
-  /** Asks the next peer for items if this node has received nothing long after its start. */
+  /** Asks the next peer for items if this node has received no items long after its start. */
   private void probeForFirstItems() {
-    boolean isDue = !isAfter(bootstrapRequestsAt, scheduler.now());
-    if (bootstrapping && isDue && membership.peerCount() > 0) {
-      requestSync(membership.meetPeerAt(probeCount++), "it has received no items since its start");
-      bootstrapping = probeCount < membership.peerCount();
+    if (bootstrapping && isCatchUpDelayOver() && membership.peerCount() > 0) {
+      Peer peer = membership.meetPeerAt(bootstrapRequestCount++);
+      requestSync(peer, "it has received no items since its start");
+      bootstrapping = bootstrapRequestCount < membership.peerCount();
     }
   }
 
   /**
+   * Asks the first node for its items until this leaf has applied a batch from that node, even if
+   * this leaf suspects it. The first node may not know that this leaf has restarted. It then
+   * believes that this leaf holds everything, and sends nothing by itself.
+   */
+  private void probeFirstNode() {
+    if (membership.role().isOwnHub() || !isCatchUpDelayOver()) {
+      return;
+    }
+    // A leaf is never the first node itself, so its first peer is the first node.
+    Peer firstNode = membership.meetPeerAt(0);
+    if (!firstNode.progress().hasAppliedBatch()) {
+      requestSync(firstNode, "it has received no batch from the first node");
+    }
+  }
+
+  private boolean isCatchUpDelayOver() {
+    return !isAfter(bootstrapRequestsAt, scheduler.now());
+  }
+
+  /**
    * Probes one suspect and one responsive peer, as long as this node needs to reach any suspect.
-   * The responsive peer may be able to reach the suspects, and so may hold their items. A leaf does
-   * not probe, because it leaves the suspects to its hub.
+   * The responsive peer may be able to reach the suspects, and so may hold their items. A leaf
+   * leaves the suspects to its hub, except in {@link #probeFirstNode}.
    */
   private void probeSuspects() {
     List<Peer> suspects = membership.suspects();
