@@ -6,6 +6,7 @@ import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.GossipConfig.Topology;
 import java.time.Duration;
 import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -38,6 +39,22 @@ class ConvergenceTest {
     assertThat(cluster.nodes())
         .allMatch(node -> node.pendingAcks() == 0 || acknowledge == Acknowledge.REACHABLE);
     cluster.assertQuiescent();
+  }
+
+  /** In this sample, a leaf is left with a former follower that it suspects. */
+  @Example
+  void leavesFallSilentAfterOneOfThemHasRelayedForOthers() {
+    clusterConvergesAndFallsSilentAfterRandomFaults(
+        4, Topology.STAR, false, Acknowledge.RECEIVED, -7398861L);
+  }
+
+  /** In these samples, two incarnations of a node rename themselves above the same number. */
+  @Example
+  void clusterConvergesAfterAClockHasGoneBackwardTwice() {
+    clusterConvergesAndFallsSilentAfterRandomFaults(
+        3, Topology.STAR, true, Acknowledge.RECEIVED, 10018L);
+    clusterConvergesAndFallsSilentAfterRandomFaults(
+        4, Topology.STAR, true, Acknowledge.REACHABLE, 78488L);
   }
 
   @Property(seed = "1", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)

@@ -39,13 +39,19 @@ public final class Incarnations {
     return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
   }
 
-  /**
-   * Returns a number above the last number that a node remembers. If the clock has gone backward,
-   * the step is random, because a forgotten incarnation may have started from the same number.
-   */
+  /** Returns a number above the last number that a node remembers, from the clock if possible. */
   public static long numberAfter(long last, Instant now, RandomGenerator random) {
     long fromClock = numberFromClock(now, random);
-    return fromClock > last ? fromClock : last + 1 + random.nextInt(RANDOM_RANGE * RANDOM_RANGE);
+    return fromClock > last ? fromClock : randomNumberAbove(last, random);
+  }
+
+  /**
+   * Chooses a number when the clock has gone backward. Any greater number works, but a forgotten
+   * incarnation may have started from the same number. The step is therefore random, and two
+   * incarnations take the same step about once in a million times.
+   */
+  private static long randomNumberAbove(long number, RandomGenerator random) {
+    return number + 1 + random.nextInt(RANDOM_RANGE * RANDOM_RANGE);
   }
 
   public static String name(String node, long number) {
@@ -107,8 +113,7 @@ public final class Incarnations {
             && nodeOf(knownToPeer).equals(nodeOf(own))
             && isNewer(knownToPeer, own);
     if (isOutnumbered) {
-      // Any greater number works. The random part keeps two incarnations from choosing the same.
-      own = name(nodeOf(own), numberOf(knownToPeer) + 1 + random.nextInt(RANDOM_RANGE));
+      own = name(nodeOf(own), randomNumberAbove(numberOf(knownToPeer), random));
       observe(own);
     }
     return isOutnumbered;

@@ -2,6 +2,8 @@ package dev.glomers.gossip.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -34,6 +36,19 @@ class IncarnationsTest {
   void supersedeChoosesHigherNumberEvenIfRandomPartIsZero() {
     incarnations.supersede("n1.8", () -> 0);
     assertThat(incarnations.own()).isEqualTo("n1.9");
+  }
+
+  /** Among a million numbers, a thousand random choices have less than one collision on average. */
+  @Example
+  void incarnationsThatSupersedeTheSameNumberAlmostNeverChooseTheSameName() {
+    SplittableRandom random = new SplittableRandom(1);
+    Set<String> names = new HashSet<>();
+    for (int restart = 0; restart < 1000; restart++) {
+      Incarnations restarted = new Incarnations("n1.1");
+      restarted.supersede("n1.8", random);
+      names.add(restarted.own());
+    }
+    assertThat(names).hasSizeGreaterThan(995);
   }
 
   @Example
