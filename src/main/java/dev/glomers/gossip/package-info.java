@@ -74,8 +74,9 @@
  * }</pre>
  *
  * <p>A busy leaf thus costs two messages per interval, and each message acknowledges the previous
- * one. If an item misses a round and cannot wait for the next, the hub sends it between rounds. A
- * node sends nothing while it has no new arrivals and owes no ack.
+ * one. If an item misses a round and cannot wait for the next, the hub sends it between rounds.
+ * Apart from the sync messages of "Repair" and "Restarts", a node sends nothing while it has no new
+ * arrivals and owes no ack.
  *
  * <h2>Repair</h2>
  *
@@ -116,11 +117,20 @@
  *   <li>A hub marks its messages as <i>relaying</i> until all leaves have acknowledged its
  *       arrivals, and then sends one unmarked batch. Until then, a leaf sends a sync request after
  *       a long silence. A hub that fails in the middle of a round is therefore replaced even in an
- *       idle cluster.
+ *       idle cluster. A leaf that serves as a peer's hub is relaying while its own hub lacks
+ *       arrivals or is relaying.
  *   <li>While a suspected target lacks arrivals or has never sent a batch, a root keeps probing
  *       that target. The root also probes responsive peers, which may have received items from
  *       across the partition.
+ *   <li>A node that restarts may lose arrivals that it has acknowledged, so its peers may wrongly
+ *       believe that it needs nothing. The first node is always a root, and therefore repairs that
+ *       loss once it knows of the restart. "Restarts" explains how every new incarnation reaches
+ *       the first node, and how a new incarnation of the first node reaches every peer.
  * </ol>
+ *
+ * <p>The argument assumes that every link heals, that the first node returns, and that no two
+ * incarnations share a name. The section "The gossip protocol" of {@code src/docs/solutions.md}
+ * states the limits that follow.
  *
  * <h2>Restarts</h2>
  *
@@ -143,9 +153,22 @@
  *   |--- sync reply [a, b], to n1.7 --->|
  * }</pre>
  *
- * <p>A node that receives nothing after its start sends a sync request to one peer after another. A
- * node ignores the messages of an incarnation once it knows of a higher-numbered incarnation of the
- * same peer. If a clock went backward and gave a new incarnation a lower number, the new
+ * <p>In an idle cluster no batch comes, so the restarted node has to make its restart known:
+ *
+ * <ul>
+ *   <li>A node that has received no item when {@code catch-up-delay} is over sends a sync request
+ *       to one peer after another, until it holds an item or has asked every peer. An empty or
+ *       discarded batch does not end these requests.
+ *   <li>A root that holds an item has all peers as targets, and assumes that they lack the item.
+ *       With or without items, a root thus contacts every peer, and it keeps probing those that
+ *       have never sent it a batch.
+ *   <li>A leaf may get its items from a hub that lacks some itself. Every 10 s, a leaf therefore
+ *       sends a sync request to the first node, suspected or not, until it has applied a batch from
+ *       that node.
+ * </ul>
+ *
+ * <p>A node ignores the messages of an incarnation once it knows of a higher-numbered incarnation
+ * of the same peer. If a clock went backward and gave a new incarnation a lower number, the new
  * incarnation sees the higher number in its peers' messages and renames itself above that number.
  *
  * <h2>Durability</h2>
