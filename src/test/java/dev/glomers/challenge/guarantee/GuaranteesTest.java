@@ -17,12 +17,9 @@ import org.junit.jupiter.api.Test;
 class GuaranteesTest {
   @Test
   void everyScenarioKeepsItsGuarantees() {
-    String[] range =
-        System.getProperty("guarantees.seeds", Suite.choose("1..20", "1..200", "1..1000"))
-            .split("\\.\\.", -1);
-    long lastSeed = Long.parseLong(range[range.length - 1]);
+    long[] seeds = Suite.seedRange("guarantees.seeds", Suite.choose("1..20", "1..200", "1..1000"));
     List<Long> failingSeeds = new ArrayList<>();
-    for (long seed = Long.parseLong(range[0]); seed <= lastSeed; seed++) {
+    for (long seed : seeds) {
       Scenario scenario = Scenario.draw(seed);
       Map<String, String> violations = ScenarioCheck.violationsOf(scenario);
       if (!violations.isEmpty()) {

@@ -12,12 +12,9 @@ import org.junit.jupiter.api.Test;
 class OperatorTest {
   @Test
   void everyScriptKeepsTheProperties() {
-    String[] range =
-        System.getProperty("operator.seeds", Suite.choose("1..60", "1..2000", "1..20000"))
-            .split("\\.\\.", -1);
-    long lastSeed = Long.parseLong(range[range.length - 1]);
+    long[] seeds = Suite.seedRange("operator.seeds", Suite.choose("1..60", "1..2000", "1..20000"));
     Findings findings = new Findings();
-    for (long seed = Long.parseLong(range[0]); seed <= lastSeed; seed++) {
+    for (long seed : seeds) {
       Script script = ScriptGenerator.draw(seed);
       Operator.run(script).ifPresent(breach -> findings.add(script, breach));
     }
