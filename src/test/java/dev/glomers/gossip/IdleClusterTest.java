@@ -95,8 +95,10 @@ class IdleClusterTest {
     cluster.run(Duration.ofSeconds(10));
     List.of(1, 2, 3).forEach(node -> cluster.cut(node, 4));
     cluster.cut(0, 1);
-    List.of(0, 1, 2, 3).forEach(node -> cluster.node(node).restart());
-    cluster.run(Duration.ofMillis(7250));
+    List.of(1, 2, 3).forEach(node -> cluster.node(node).restart());
+    cluster.run(Duration.ofSeconds(1));
+    cluster.node(0).restart();
+    cluster.run(Duration.ofSeconds(7));
     cluster.heal();
     List.of(1, 2, 3).forEach(node -> cluster.cut(node, 4));
     cluster.run(Duration.ofSeconds(20));
