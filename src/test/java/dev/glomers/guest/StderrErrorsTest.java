@@ -164,7 +164,25 @@ class StderrErrorsTest {
             "Caused by: java.lang.NullPointerException",
             "at java.base/java.util.Map.of(Map.java:1373)",
             "at glomers.Echo.echo(Echo.java:14)",
-            "at glomers.Echo.lambda$main$0(Echo.java:9)");
+            "at glomers.Echo.lambda$main$0(Echo.java:9)",
+            "... 5 more");
+  }
+
+  @Test
+  void causeShowsAsManyFramesAsItWouldWithoutItsWrapper() {
+    String exception =
+        """
+        java.lang.IllegalArgumentException: Cannot deserialize value of type `int`
+         at [Source: UNKNOWN; byte offset: #UNKNOWN]
+        \tat com.fasterxml.jackson.databind.ObjectMapper.convertValue(ObjectMapper.java:4673)
+        \tat glomers.Node$Message.field(Node.java:47)
+        \tat glomers.Echo.echo(Echo.java:11)
+        \tat glomers.Node.handle(Node.java:200)
+        """;
+
+    assertThat(framesIn(exception)).endsWith("at glomers.Echo.echo(Echo.java:11)");
+    assertThat(framesIn(FULL_WRAPPER + "Caused by: " + exception))
+        .endsWith("at glomers.Echo.echo(Echo.java:11)");
   }
 
   @Test

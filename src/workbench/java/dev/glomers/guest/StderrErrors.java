@@ -24,7 +24,6 @@ public final class StderrErrors {
   /** Begins the line in which Jackson names a position in its input. That line is no frame. */
   private static final String JACKSON_POSITION = "at [Source: ";
 
-  private static final String JAVA_CAUSE = "Caused by: ";
   private static final String PYTHON_TRACEBACK = "Traceback (most recent call last)";
   private static final int MAX_FRAME_LINES = 4;
   private static final int MAX_CAUSES = 2;
@@ -32,49 +31,13 @@ public final class StderrErrors {
   /** An error. Except in Python, its frames follow its headline, and so are added later. */
   public static final class Report {
     private final String headline;
-
-    /** The section of the error itself, followed by one section for each of Java's causes. */
-    private final List<Section> sections = new ArrayList<>();
-
-    private Report(String headline, List<String> frames) {
-      this.headline = headline;
-      sections.add(new Section(frames));
-    }
-
-    String headline() {
-      return headline;
-    }
+    private final List<String> frames;
 
     /**
-     * Returns the error's own frames, followed by its first causes. If the error's own section is
-     * full, a cause must show a frame of the program. A cause that lies wholly in a library would
-     * usually just repeat the headline.
+     * The causes of a Java exception. Each has its own limit of frames, because either an exception
+     * or its cause may hold the program's faulty line.
      */
-    synchronized List<String> frames() {
-      Section own = sections.get(0);
-      List<String> frames = new ArrayList<>(own.frames);
-      sections.stream()
-          .skip(1)
-          .filter(cause -> !own.isFull() || cause.hasFrameOfProgram())
-          .limit(MAX_CAUSES)
-          .forEach(cause -> frames.addAll(cause.frames));
-      return List.copyOf(frames);
-    }
-
-    private synchronized void addFrame(String line, boolean startsCause) {
-      if (startsCause) {
-        sections.add(new Section(List.of()));
-      }
-      sections.get(sections.size() - 1).addFrame(line);
-    }
-  }
-
-  /**
-   * The first lines of an error's stack trace, or of one of its causes. Each section has its own
-   * limit, because either an exception or its cause may hold the program's faulty line.
-   */
-  private static final class Section {
-    private final List<String> frames;
+    private final List<Report> causes = new ArrayList<>();
 
     /**
      * While library frames arrive in a row, this field holds the latest of them, and {@link
@@ -82,19 +45,53 @@ public final class StderrErrors {
      */
     private @Nullable String libraryFrame;
 
-    Section(List<String> frames) {
+    private Report(String headline, List<String> frames) {
+      this.headline = headline;
       this.frames = new ArrayList<>(frames);
     }
 
-    boolean isFull() {
+    String headline() {
+      return headline;
+    }
+
+    /**
+     * Returns the error's own frames, followed by its first causes with their frames. If the
+     * error's own frames have reached their limit, the result omits each cause that lies wholly in
+     * the JDK and Jackson, because such a cause usually just repeats the headline.
+     */
+    synchronized List<String> frames() {
+      List<Report> shownCauses =
+          causes.stream()
+              .filter(cause -> !isFull() || cause.hasFrameOutsideLibraries())
+              .limit(MAX_CAUSES)
+              .toList();
+      List<String> lines = new ArrayList<>(frames);
+      for (Report cause : shownCauses) {
+        lines.add(cause.headline);
+        lines.addAll(cause.frames);
+      }
+      return List.copyOf(lines);
+    }
+
+    private boolean isFull() {
       return frames.size() >= MAX_FRAME_LINES;
     }
 
-    /** Returns whether this section shows a frame outside the JDK and Jackson. */
-    boolean hasFrameOfProgram() {
+    private boolean hasFrameOutsideLibraries() {
       return frames.stream()
           .filter(line -> line.startsWith("at ") && !line.startsWith(JACKSON_POSITION))
           .anyMatch(frame -> !LIBRARY_FRAME.matcher(frame).lookingAt());
+    }
+
+    /** Adds the next line of the stack trace, which belongs to the latest cause if there is one. */
+    private synchronized void addLine(String line, boolean startsCause) {
+      if (startsCause) {
+        causes.add(new Report(line, List.of()));
+      } else if (causes.isEmpty()) {
+        addFrame(line);
+      } else {
+        causes.get(causes.size() - 1).addFrame(line);
+      }
     }
 
     /**
@@ -102,7 +99,7 @@ public final class StderrErrors {
      * last, which is the method that the program called. Otherwise it keeps the first, which may be
      * the only clue.
      */
-    void addFrame(String line) {
+    private void addFrame(String line) {
       boolean isOfLibrary = LIBRARY_FRAME.matcher(line).lookingAt();
       if (libraryFrame != null && isOfLibrary) {
         libraryFrame = line;
@@ -131,7 +128,7 @@ public final class StderrErrors {
   /** Takes the next line of stderr, and returns an error if this line names one. */
   public Optional<Report> accept(String line) {
     boolean isIndented = line.startsWith(" ") || line.startsWith("\t");
-    boolean startsCause = line.startsWith(JAVA_CAUSE);
+    boolean startsCause = line.startsWith("Caused by: ");
     if (isIndented || startsCause) {
       addFrame(Quotes.abbreviate(line.strip()), startsCause);
       return Optional.empty();
@@ -148,7 +145,7 @@ public final class StderrErrors {
         traceback.remove(0);
       }
     } else if (traceback == null && current != null) {
-      current.addFrame(frame, startsCause);
+      current.addLine(frame, startsCause);
     }
   }
 
