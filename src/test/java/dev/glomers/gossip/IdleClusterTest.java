@@ -36,6 +36,9 @@ class IdleClusterTest {
         .count();
   }
 
+  /**
+   * Node n2 suspects n0 and asks n1, which is empty too. Node n0 does not see the restart of n2.
+   */
   @Test
   void restartedLeafCatchesUpAfterItFollowedAnotherEmptyLeaf() {
     GossipCluster cluster = star(3, 0);
@@ -49,6 +52,10 @@ class IdleClusterTest {
     assertRecovers(cluster, item);
   }
 
+  /**
+   * Node n2 restarts just after it has answered n1, and so receives a batch for its earlier
+   * incarnation. Node n1 then restarts too, and answers the sync request of n2 without items.
+   */
   @Test
   void restartedLeafCatchesUpAfterABatchForItsEarlierIncarnation() {
     GossipCluster cluster = star(3, 20);
@@ -67,8 +74,12 @@ class IdleClusterTest {
     assertRecovers(cluster, item);
   }
 
+  /**
+   * Only n1 keeps the item. Node n0 restarts while n2 still owes it an ack, and so receives an
+   * empty batch before it has asked n1 for items.
+   */
   @Test
-  void leafCatchesUpAfterItAndTheFirstNodeRestartedDuringPartitions() {
+  void restartedFirstNodeCatchesUpAfterAnEmptyBatch() {
     GossipCluster cluster = star(3, 100);
     long item = cluster.add(0);
     cluster.run(Duration.ofSeconds(20));

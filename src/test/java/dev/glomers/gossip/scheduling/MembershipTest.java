@@ -1,5 +1,6 @@
 package dev.glomers.gossip.scheduling;
 
+import static dev.glomers.gossip.BatchBuilder.batchFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Configs;
@@ -103,6 +104,23 @@ class MembershipTest {
     acknowledgeAll(peer(mesh, "n1"));
     assertThat(mesh.isAnyTargetBehind()).isTrue();
     assertThat(mesh.isAnyTargetBehindExcept(peer(mesh, "n3"))).isFalse();
+  }
+
+  @Test
+  void leafIsRelayingWhileItsHubLacksAnArrival() {
+    replica.appendOwn(Json.of("a"));
+    assertThat(leaf.isRelayingFor(peer(leaf, "n3"))).isTrue();
+    acknowledgeAll(peer(leaf, "n0"));
+    assertThat(leaf.isRelayingFor(peer(leaf, "n3"))).isFalse();
+  }
+
+  @Test
+  void leafIsRelayingWhileItsHubIsRelaying() {
+    Peer hub = peer(leaf, "n0");
+    hub.recordHeader(batchFrom("n0.1").at(1).relaying().build(), NOW);
+    assertThat(leaf.isRelayingFor(peer(leaf, "n3"))).isTrue();
+    hub.recordHeader(batchFrom("n0.1").at(2).build(), NOW);
+    assertThat(leaf.isRelayingFor(peer(leaf, "n3"))).isFalse();
   }
 
   @Test
