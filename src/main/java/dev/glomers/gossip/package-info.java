@@ -128,9 +128,10 @@
  *       the first node, and how a new incarnation of the first node reaches every peer.
  * </ol>
  *
- * <p>The argument assumes that every link heals, that the first node returns, and that no two
- * incarnations share a name. The section "The gossip protocol" of {@code src/docs/solutions.md}
- * states the limits that follow.
+ * <p>The argument assumes that every link heals, that the first node returns, that no two
+ * incarnations share a name, and that a batch which names no incarnation of its receiver is not
+ * delayed across that receiver's restart. The section "The gossip protocol" of {@code
+ * src/docs/solutions.md} states the limits that follow.
  *
  * <h2>Restarts</h2>
  *
@@ -157,11 +158,12 @@
  *
  * <ul>
  *   <li>A node that has received no item when {@code catch-up-delay} is over sends a sync request
- *       to one peer after another, until it holds an item or has asked every peer. An empty or
- *       discarded batch does not end these requests.
- *   <li>A root that holds an item has all peers as targets, and assumes that they lack the item.
- *       With or without items, a root thus contacts every peer, and it keeps probing those that
- *       have never sent it a batch.
+ *       to one peer after another. It stops once it has asked every peer, or once it holds an item
+ *       after a peer's batch or reply. An empty node thus keeps asking after an empty or discarded
+ *       batch.
+ *   <li>A root contacts every peer: by the first rule if the root is empty, and otherwise because
+ *       it assumes that all its targets lack its items. The root keeps probing each suspect that
+ *       has not sent it a batch.
  *   <li>A leaf may get its items from a hub that lacks some itself. Every 10 s, a leaf therefore
  *       sends a sync request to the first node, suspected or not, until it has applied a batch from
  *       that node.
