@@ -158,12 +158,12 @@
  *
  * <ul>
  *   <li>A node that has received no item when {@code catch-up-delay} is over sends a sync request
- *       to one peer after another. It stops once it has asked every peer, or once it holds an item
- *       after a peer's batch or reply. An empty node thus keeps asking after an empty or discarded
- *       batch.
- *   <li>A root contacts every peer: by the first rule if the root is empty, and otherwise because
- *       it assumes that all its targets lack its items. The root keeps probing each suspect that
- *       has not sent it a batch.
+ *       to one peer after another. It stops once it has asked every peer, once it holds an item
+ *       after a peer's batch or reply, or once a catch-up that the application requested is
+ *       complete. An empty or discarded batch alone does not stop an empty node.
+ *   <li>A root contacts every peer: by the first rule or a catch-up if the root is empty, and
+ *       otherwise because it assumes that all its targets lack its items. The root keeps probing
+ *       each suspect that has not sent it a batch.
  *   <li>A leaf may get its items from a hub that lacks some itself. Every 10 s, a leaf therefore
  *       sends a sync request to the first node, suspected or not, until it has applied a batch from
  *       that node.

@@ -216,7 +216,7 @@ class StderrErrorsTest {
   }
 
   @Test
-  void causeOfASuppressedExceptionStartsNoSection() {
+  void causeOfASuppressedExceptionDoesNotLengthenAFullReport() {
     String suppressed =
         """
         \tSuppressed: java.io.IOException: close failed

@@ -28,7 +28,10 @@ public final class StderrErrors {
   private static final int MAX_FRAME_LINES = 4;
   private static final int MAX_CAUSES = 2;
 
-  /** An error. Except in Python, its frames follow its headline, and so are added later. */
+  /**
+   * An error, or one cause of a Java exception. Except in Python, its frames follow its headline,
+   * and so are added later.
+   */
   public static final class Report {
     private final String headline;
     private final List<String> frames;

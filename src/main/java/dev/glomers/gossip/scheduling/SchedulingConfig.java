@@ -36,9 +36,8 @@ public interface SchedulingConfig {
 
   /**
    * How long a newly started node waits for a batch before it asks its peers for their items. The
-   * delay should exceed the time that a whole cluster needs to start. A batch that leaves the node
-   * without items does not end the wait. In a cluster without any items, each node asks each peer
-   * once.
+   * delay should exceed the time that a whole cluster needs to start. In a cluster without any
+   * items, each node asks each peer once.
    */
   @WithDefault("5s")
   Duration catchUpDelay();
