@@ -75,7 +75,7 @@
  *
  * <p>A busy leaf thus costs two messages per interval, and each message acknowledges the previous
  * one. If an item misses a round and cannot wait for the next, the hub sends it between rounds.
- * Apart from the sync messages of "Repair" and "Restarts", a node sends nothing while it has no new
+ * Apart from the messages of "Repair" and "Restarts", a node sends nothing while it has no new
  * arrivals and owes no ack.
  *
  * <h2>Repair</h2>

@@ -54,9 +54,9 @@ public final class Repair {
   private final Outbox outbox;
 
   /**
-   * Whether this node cannot tell yet whether the cluster has items. The phase ends when a batch or
-   * a sync reply leaves this node with an arrival, when a catch-up completes, or once every peer
-   * has been sent a request.
+   * Whether this node cannot tell yet whether the cluster has items. The phase ends when a batch
+   * leaves this node with an arrival, when a sync reply leaves it with a durable arrival, when a
+   * catch-up completes, or once every peer has been sent a request.
    */
   private boolean bootstrapping = true;
 
