@@ -32,7 +32,8 @@ public enum NodeDirectories {
     }
     // The data directory is always new. The user's own value only chooses its place.
     String chosen = node.environment().getOrDefault(DATA_VARIABLE, "");
-    Path parent = CleanupScope.systemDirectory().resolve(chosen);
+    Path parent =
+        chosen.isEmpty() ? CleanupScope.systemDirectory() : Path.of(chosen).toAbsolutePath();
     if (!Files.isDirectory(parent)) {
       Files.createDirectories(parent);
     }
