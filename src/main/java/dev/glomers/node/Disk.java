@@ -13,13 +13,14 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The file system operations with which a journal is written. Tests override these methods to
  * simulate a slow, full or failing disk.
  */
 class Disk {
-  private static final long LOCK_RETRY_DELAY_MILLIS = 100;
+  private static final long LOCK_RETRY_DELAY_NANOS = 100_000_000;
 
   /** Opens a file, but not through a symbolic link. A new file is accessible to its owner only. */
   FileChannel open(Path file, StandardOpenOption... options) throws IOException {
@@ -72,7 +73,16 @@ class Disk {
     }
   }
 
-  void sleepBeforeLockRetry() throws InterruptedException {
-    Thread.sleep(LOCK_RETRY_DELAY_MILLIS);
+  void sleepBeforeLockRetry() {
+    LockSupport.parkNanos(LOCK_RETRY_DELAY_NANOS);
+  }
+
+  /** A disk that skips every sync. Its writes survive a kill, but not a crash of the machine. */
+  static class Unsynced extends Disk {
+    @Override
+    void sync(FileChannel file) {}
+
+    @Override
+    void syncDirectory(Path directory) {}
   }
 }

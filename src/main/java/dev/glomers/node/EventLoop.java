@@ -40,7 +40,7 @@ final class EventLoop {
   private final Inbox inbox;
   private final LineWriter writer;
   private final Consumer<String> log;
-  private final Consumer<String> onNewTest;
+  private final Consumer<NodeStart> onInit;
   private final Watchdog watchdog;
 
   /** Has a permit if the loop may have work that it has not seen yet. */
@@ -64,8 +64,7 @@ final class EventLoop {
   /**
    * Creates an event loop, which does nothing until the same thread calls {@link #run}.
    *
-   * @param onNewTest is called with the node's id when an {@code init} message begins a new
-   *     Maelstrom test, before the challenge starts
+   * @param onInit is called with each well-formed {@code init} message, before the challenge starts
    */
   EventLoop(
       Node node,
@@ -73,13 +72,13 @@ final class EventLoop {
       Inbox inbox,
       LineWriter writer,
       Consumer<String> log,
-      Consumer<String> onNewTest) {
+      Consumer<NodeStart> onInit) {
     this.node = node;
     this.scheduler = scheduler;
     this.inbox = inbox;
     this.writer = writer;
     this.log = log;
-    this.onNewTest = onNewTest;
+    this.onInit = onInit;
     watchdog = Watchdog.attach();
     Runnable wake = wakeUps::release;
     inbox.onInput(wake);
@@ -189,8 +188,8 @@ final class EventLoop {
 
   private void deliverInit(Message init, Duration arrival) {
     NodeStart start = NodeStart.of(init).orElse(null);
-    if (start != null && start.reason() == NodeStart.Reason.NEW_TEST) {
-      onNewTest.accept(start.nodeId());
+    if (start != null) {
+      onInit.accept(start);
     }
     node.receive(init, arrival);
     // Clients send requests only after init_ok, unless the node is restarting during a test.

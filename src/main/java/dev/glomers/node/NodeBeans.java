@@ -65,9 +65,16 @@ final class NodeBeans {
 
   @Produces
   @Singleton
-  Storage storage(NodeConfig config, RealScheduler scheduler) {
+  DataDirectory dataDirectory(NodeConfig config) {
+    return new DataDirectory(
+        config.dataDir(), config.challenge(), TemporaryDirectories.ofSystem(), System.err::println);
+  }
+
+  @Produces
+  @Singleton
+  Storage storage(NodeConfig config, DataDirectory directory, RealScheduler scheduler) {
     return new FileStorage(
-        config.dataDir(),
+        directory,
         config.challenge(),
         new Disk(),
         task -> scheduler.after(Duration.ZERO, task),

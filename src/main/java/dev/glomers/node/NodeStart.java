@@ -57,14 +57,10 @@ record NodeStart(String nodeId, Reason reason) {
   }
 
   private static Reason classify(long messageId, Message init, long nodeCount) {
-    if (messageId < 2 * nodeCount) {
-      return Reason.NEW_TEST;
-    }
-    // The init of a new test can have a higher id too, because nodes that were initialized sooner
-    // may already have sent a few messages to each of their peers. In that range of ids, the sender
-    // of the init decides.
-    boolean isEarlyInTest = messageId < 4 * nodeCount * nodeCount;
-    return isEarlyInTest && isFromInitialClient(init, nodeCount) ? Reason.NEW_TEST : Reason.RESTART;
+    // The init of a new test can have any id, because the nodes that were initialized sooner may
+    // already have sent messages.
+    boolean isNewTest = isFromInitialClient(init, nodeCount) || messageId < 2 * nodeCount;
+    return isNewTest ? Reason.NEW_TEST : Reason.RESTART;
   }
 
   /** Returns whether the sender is one of the clients that initialize the nodes of a new test. */

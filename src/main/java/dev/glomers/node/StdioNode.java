@@ -40,6 +40,7 @@ public final class StdioNode {
   private final Messenger messenger;
   private final RealScheduler scheduler;
   private final LineWriter writer;
+  private final DataDirectory dataDirectory;
 
   @Inject
   StdioNode(
@@ -47,12 +48,14 @@ public final class StdioNode {
       @Any Instance<Challenge> challenges,
       Messenger messenger,
       RealScheduler scheduler,
-      LineWriter writer) {
+      LineWriter writer,
+      DataDirectory dataDirectory) {
     this.config = config;
     this.challenges = challenges;
     this.messenger = messenger;
     this.scheduler = scheduler;
     this.writer = writer;
+    this.dataDirectory = dataDirectory;
   }
 
   /**
@@ -96,19 +99,14 @@ public final class StdioNode {
     }
     // The node logs to stderr, which Maelstrom saves in one file per node.
     Node node = new Node(selected.get(), messenger, System.err::println);
-    new EventLoop(node, scheduler, inbox(), writer, System.err::println, this::deleteStaleJournal)
+    new EventLoop(
+            node,
+            scheduler,
+            inbox(),
+            writer,
+            System.err::println,
+            start -> dataDirectory.onInit(start, new Disk()))
         .run(config.drainTimeout());
-  }
-
-  /**
-   * Deletes the journal that an earlier test left in the temporary directory. The deletion must
-   * precede the reply to {@code init}, because Maelstrom may kill the node right after that reply.
-   * A journal in a directory that the user configured is never deleted.
-   */
-  private void deleteStaleJournal(String nodeId) {
-    if (config.dataDir().isEmpty()) {
-      TemporaryDirectories.ofSystem().deleteJournal(TemporaryDirectories.parentPid(), nodeId);
-    }
   }
 
   /**

@@ -1,7 +1,12 @@
 package dev.glomers.node;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.glomers.runtime.StorageException;
+import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -12,7 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,12 +27,12 @@ import java.util.regex.Pattern;
  *
  * <p>The launcher script {@code exec}s java, so every node is a direct child of the Maelstrom
  * process. The directory is named {@code glomers-<pid>-<start time>} after that parent, which lets
- * a restarted node find its journal again. When the same Maelstrom process begins another test,
- * each node deletes its own journal (see {@link NodeStart}). After a Maelstrom process has exited,
- * a node of a later run deletes its directory.
+ * a restarted node find its journal again. The node that creates a directory also deletes the
+ * directories whose parent process has exited.
  *
- * <p>A harness or a wrapper script that behaves differently defeats these rules, and a restarted
- * node then has lost its state. The node therefore logs where it looks and what it deletes.
+ * <p>Containers may share a temporary directory, although they cannot see each other's processes. A
+ * directory therefore holds a marker file that is named after the PID namespace of its creator, and
+ * only the nodes of that namespace delete the directory.
  */
 final class TemporaryDirectories {
   private static final String OWNER_ONLY = "rwx------";
@@ -47,52 +52,50 @@ final class TemporaryDirectories {
   /** The directory in which the journal directories are created, such as {@code /tmp}. */
   private final Path root;
 
-  private final Consumer<String> log;
+  /** Supplies the pid of the node's parent process, or -1 if no parent is visible. */
+  private final LongSupplier parentPid;
 
-  TemporaryDirectories(Path root, Consumer<String> log) {
+  TemporaryDirectories(Path root, LongSupplier parentPid) {
     this.root = root;
-    this.log = log;
+    this.parentPid = parentPid;
   }
 
-  /** Returns an instance that works in the system's temporary directory. */
+  /** Returns an instance for this process that works in the system's temporary directory. */
   static TemporaryDirectories ofSystem() {
-    Path root = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
-    return new TemporaryDirectories(root, System.err::println);
-  }
-
-  /** Returns the pid of this process's parent, or -1 if no parent is visible. */
-  static long parentPid() {
-    return ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(-1L);
-  }
-
-  /** Returns the directory's path for a parent process, or empty if there is no such process. */
-  private Optional<Path> pathFor(long parentPid) {
-    return startTime(parentPid).map(start -> root.resolve("glomers-" + parentPid + "-" + start));
-  }
-
-  /** Returns the paths of a node's files, and logs whether its journal exists there. */
-  NodeFiles locate(long parentPid, String node) throws IOException {
-    NodeFiles files = new NodeFiles(getOrCreate(parentPid), node);
-    if (Files.exists(files.journal())) {
-      log.accept("recovering from the journal " + files.journal());
-    } else {
-      log.accept(
-          ("found no journal at %s, so this node starts empty. The directory is named after the"
-                  + " node's parent process. If this is a restart, start the node with exec in any"
-                  + " wrapper script, or set glomers.data-dir.")
-              .formatted(files.journal()));
+    String root = System.getProperty("java.io.tmpdir");
+    String variable = System.getenv().getOrDefault("TMPDIR", "");
+    // On Linux, Java's default is /tmp whatever the variable says.
+    if (root.equals("/tmp") && new File(variable).isDirectory()) {
+      root = variable;
     }
-    return files;
+    return new TemporaryDirectories(
+        Path.of(root).toAbsolutePath(),
+        () -> ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(-1L));
+  }
+
+  /** Returns the path of the parent process's directory, or empty if there is no such process. */
+  private Optional<Path> path() {
+    long pid = parentPid.getAsLong();
+    return startTime(pid).map(start -> root.resolve("glomers-" + pid + "-" + start));
+  }
+
+  /** Returns the parent process's directory, if it exists and is private to the current user. */
+  Optional<Path> find() throws IOException {
+    Optional<Path> path = path();
+    boolean isUsable =
+        path.isPresent() && Files.exists(path.get()) && isPrivateDirectory(path.get());
+    return isUsable ? path : Optional.empty();
   }
 
   /**
-   * Returns the directory that the children of a process share, and creates it if necessary.
+   * Returns the directory that the children of the parent process share, and creates it if
+   * necessary.
    *
    * @throws StorageException if there is no such process, or if the path exists but is not a
    *     private directory of the current user
    */
-  Path getOrCreate(long parentPid) throws IOException {
-    Optional<Path> path = pathFor(parentPid);
+  Path getOrCreate() throws IOException {
+    Optional<Path> path = path();
     if (path.isEmpty()) {
       throw new StorageException(
           "glomers.data-dir: must be set, because the node cannot identify its parent process");
@@ -102,6 +105,8 @@ final class TemporaryDirectories {
       Files.createDirectory(
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+      Files.createFile(directory.resolve(namespaceMarker()));
+      deleteAbandoned();
     } catch (FileAlreadyExistsException e) {
       // Usually another node, or this node before a restart, created the directory. But another
       // user could also have created it in order to read the journals.
@@ -112,40 +117,26 @@ final class TemporaryDirectories {
     return directory;
   }
 
-  /** Deletes a node's journal from the directory for a parent process, if the journal exists. */
-  void deleteJournal(long parentPid, String node) {
-    Path directory = pathFor(parentPid).orElse(null);
-    try {
-      if (directory != null && Files.exists(directory) && isPrivateDirectory(directory)) {
-        deleteAndLog(
-            new NodeFiles(directory, node).journal(),
-            "the id and the sender of the init message are those of a new Maelstrom test");
-      }
-    } catch (IOException e) {
-      throw new StorageException("cannot delete the journal of an earlier test: " + e);
-    }
-  }
-
-  /** Deletes a file if it exists, and logs the deletion if the file is a journal. */
-  private void deleteAndLog(Path file, String reason) throws IOException {
-    if (Files.deleteIfExists(file) && file.toString().endsWith(NodeFiles.JOURNAL_EXTENSION)) {
-      log.accept(
-          "deleted the journal %s, because %s. Set glomers.data-dir to keep journals."
-              .formatted(file, reason));
-    }
+  /** Returns the name of the marker file. A system without PID namespaces has only one name. */
+  private static String namespaceMarker() throws IOException {
+    Path link = Path.of("/proc/self/ns/pid");
+    String namespace = Files.isSymbolicLink(link) ? Files.readSymbolicLink(link).toString() : "";
+    return "namespace" + namespace.replaceAll("\\D", "") + ".lock";
   }
 
   /** Deletes the directories whose parent process has exited. Failures are ignored. */
-  void deleteAbandoned() {
+  private void deleteAbandoned() {
     try (DirectoryStream<Path> candidates = Files.newDirectoryStream(root, "glomers-*")) {
       for (Path candidate : candidates) {
         Matcher name = DIRECTORY_NAME.matcher(candidate.getFileName().toString());
-        if (name.matches() && !isRunning(Long.parseLong(name.group(1)), name.group(2))) {
+        if (name.matches()
+            && Files.exists(candidate.resolve(namespaceMarker()))
+            && !isRunning(Long.parseLong(name.group(1)), name.group(2))) {
           deleteDirectory(candidate);
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // The cleanup is best effort, and the next node that opens a journal repeats it.
+      // The cleanup is best effort, and the next node that creates a directory repeats it.
     }
   }
 
@@ -155,22 +146,37 @@ final class TemporaryDirectories {
   }
 
   /**
-   * Deletes the journals and lock files in a private directory, and the directory if it is empty.
+   * Deletes the journals and lock files in a private directory, and the directory if it is empty. A
+   * node can outlive its parent process, so a directory with a locked journal stays.
    */
   private void deleteDirectory(Path directory) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, NODE_FILES)) {
-      if (isPrivateDirectory(directory)) {
-        for (Path file : files) {
-          if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            deleteAndLog(file, "the parent process of its node has exited");
-          }
-        }
-        Files.deleteIfExists(directory);
+      if (!isPrivateDirectory(directory) || hasLockedJournal(directory)) {
+        return;
       }
+      for (Path file : files) {
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+          Files.deleteIfExists(file);
+        }
+      }
+      Files.deleteIfExists(directory);
     } catch (IOException | DirectoryIteratorException e) {
       // The directory belongs to another user, contains unrelated files, or is being deleted by
       // another node. In all of these cases it is left alone.
     }
+  }
+
+  /** The answer false is final, because a process that has exited starts no further node. */
+  private static boolean hasLockedJournal(Path directory) throws IOException {
+    Disk disk = new Disk();
+    for (NodeFiles files : NodeFiles.find(directory, "")) {
+      try (FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE)) {
+        if (!disk.tryLock(lockFile)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /**
@@ -181,7 +187,9 @@ final class TemporaryDirectories {
     PosixFileAttributes attributes =
         Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     // The owner of a newly created file reveals which user this process runs as.
-    Path probe = Files.createTempFile(root, "glomers", null);
+    // A random name would cost each node the slow start of a SecureRandom.
+    String name = "glomers-" + ProcessHandle.current().pid() + "-" + System.nanoTime() + ".tmp";
+    Path probe = Files.createFile(root.resolve(name));
     try {
       return attributes.isDirectory()
           && attributes.owner().equals(Files.getOwner(probe, LinkOption.NOFOLLOW_LINKS))

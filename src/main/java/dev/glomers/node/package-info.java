@@ -19,8 +19,9 @@
  * every handler and timer, and encodes the messages that they send. The writer thread writes those
  * messages. The threads exchange batches, so a busy node passes on many messages together, while an
  * idle node passes on each message immediately. The {@link Monitor} has a thread that watches the
- * event loop. The storage thread exists only if the challenge opens a journal, whose layout {@link
- * JournalFormat} describes.
+ * event loop. The storage thread exists only if the challenge opens the node's synced journal. The
+ * event loop writes a {@link TemporaryJournal} itself. {@link JournalFormat} describes the layout
+ * of both, and {@link DataDirectory} decides which journals a node finds.
  *
  * <h2>Startup time</h2>
  *

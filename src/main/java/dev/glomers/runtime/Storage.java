@@ -2,6 +2,7 @@ package dev.glomers.runtime;
 
 import dev.glomers.protocol.Json;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -74,4 +75,18 @@ public interface Storage {
    * #append}.
    */
   CompletionStage<Void> replace(List<?> records);
+
+  /**
+   * Returns a separate journal for a replication engine with the durability {@link
+   * Durability#TEMPORARY}, or empty if this node keeps no such journals.
+   *
+   * <p>The journal is never synced, so its records survive a kill of the process, but not a crash
+   * of the machine. A new test starts without the journal. Its methods do their work on the event
+   * loop, and return stages that are already complete.
+   *
+   * @param engine a lower-case word that distinguishes the journal from the node's other journals
+   */
+  default Optional<Storage> temporaryJournal(String engine) {
+    return Optional.empty();
+  }
 }

@@ -44,7 +44,7 @@ class EventLoopTest {
   private final RealScheduler scheduler =
       new RealScheduler(() -> System.nanoTime() + skippedNanos.get());
   private final List<String> log = new CopyOnWriteArrayList<>();
-  private final List<String> newTests = new CopyOnWriteArrayList<>();
+  private final List<String> initSteps = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private LongSupplier processStartNanos = System::nanoTime;
   private @Nullable EventLoop loop;
@@ -80,7 +80,9 @@ class EventLoopTest {
     Node node = new Node(challenge, new Messenger(scheduler, writer), log::add);
     Inbox inbox = newInbox(in);
     EventLoop.startDaemon("reader", inbox::readUntilEnd);
-    loop = new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add);
+    loop =
+        new EventLoop(
+            node, scheduler, inbox, writer, log::add, start -> initSteps.add(start.nodeId()));
     loop.run(drainTimeout);
   }
 
@@ -223,10 +225,10 @@ class EventLoopTest {
   }
 
   @Test
-  void newTestCallbackRunsOnceAndBeforeTheChallengeStarts() {
-    Challenge recording = (cluster, on) -> newTests.add("started");
+  void initCallbackRunsOnceAndBeforeTheChallengeStarts() {
+    Challenge recording = (cluster, on) -> initSteps.add("started");
     run(recording, input(initWithId(0), initWithId(1)), out, ONE_MINUTE);
-    assertThat(newTests).containsExactly("n1", "started");
+    assertThat(initSteps).containsExactly("n1", "started");
   }
 
   /**

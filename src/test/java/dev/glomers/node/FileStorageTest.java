@@ -44,8 +44,14 @@ class FileStorageTest {
   }
 
   private FileStorage newStorage(Disk storageDisk) {
-    return new FileStorage(
-        Optional.of(directory.toString()), "kafka", storageDisk, postedTasks::add, log::add);
+    return newStorage(directory, storageDisk);
+  }
+
+  private FileStorage newStorage(Path path, Disk storageDisk) {
+    DataDirectory data =
+        new DataDirectory(
+            Optional.of(path.toString()), "kafka", TemporaryDirectories.ofSystem(), log::add);
+    return new FileStorage(data, "kafka", storageDisk, postedTasks::add, log::add);
   }
 
   /** Acts as the event loop: runs the tasks that the storage posts until the stage is done. */
@@ -348,9 +354,7 @@ class FileStorageTest {
   @Test
   void missingDataDirectoryIsCreatedWithItsAncestors() throws Exception {
     Path nested = directory.resolve("new/dir");
-    await(
-        new FileStorage(Optional.of(nested.toString()), "kafka", disk, postedTasks::add, log::add)
-            .open("n1", replayed::add));
+    await(newStorage(nested, disk).open("n1", replayed::add));
     assertThat(nested.resolve("n1.journal")).exists();
   }
 

@@ -28,7 +28,7 @@ class NodeStartTest {
     "20, c2, NEW_TEST",
     "6, c3, RESTART",
     "900, c15, RESTART",
-    "900, c0, RESTART"
+    "900, c0, NEW_TEST"
   })
   void messageIdAndClientIdDistinguishANewTestFromARestart(long id, String client, Reason reason) {
     assertThat(classify("{'id':%d,'src':'%s','dest':'n1',%s}".formatted(id, client, BODY)))
@@ -37,7 +37,7 @@ class NodeStartTest {
 
   @Test
   void messageIdIsFoundAfterTheBodyAndBeforeAWindowsLineEnding() {
-    assertThat(classify("{'src':'c0','dest':'n1'," + BODY + ",'id':900}\r"))
+    assertThat(classify("{'src':'c7','dest':'n1'," + BODY + ",'id':900}\r"))
         .contains(new NodeStart("n1", Reason.RESTART));
   }
 

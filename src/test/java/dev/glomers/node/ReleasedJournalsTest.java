@@ -99,7 +99,7 @@ class ReleasedJournalsTest {
     public CompletionStage<Void> open(String node, Consumer<Json> replay) {
       try {
         new JournalFile(
-            new Disk(), new NodeFiles(directory, node).journal(), challenge, replay, line -> {});
+            new Disk(), NodeFiles.synced(directory, node).journal(), challenge, replay, line -> {});
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

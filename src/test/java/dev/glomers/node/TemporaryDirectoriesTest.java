@@ -1,15 +1,16 @@
 package dev.glomers.node;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,28 +19,34 @@ class TemporaryDirectoriesTest {
   @TempDir Path root;
 
   private final long ownPid = ProcessHandle.current().pid();
-  private final List<String> log = new ArrayList<>();
   private TemporaryDirectories directories;
+  private Path namespaceMarker;
 
   @BeforeEach
-  void setUp() {
-    directories = new TemporaryDirectories(root, log::add);
+  void setUp(@TempDir Path otherRoot) throws IOException {
+    directories = new TemporaryDirectories(root, () -> ownPid);
+    try (var files = Files.list(new TemporaryDirectories(otherRoot, () -> ownPid).getOrCreate())) {
+      namespaceMarker = files.findFirst().orElseThrow().getFileName();
+    }
   }
 
   /** Creates an owner-only directory, like one that the nodes of an earlier run left behind. */
   private Path createPrivateDirectory(String name) throws IOException {
-    return Files.createDirectory(
-        root.resolve(name),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Path directory =
+        Files.createDirectory(
+            root.resolve(name),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.createFile(directory.resolve(namespaceMarker));
+    return directory;
   }
 
   @Test
   void sameParentProcessAlwaysGetsTheSameOwnerOnlyDirectory() throws Exception {
-    Path path = directories.getOrCreate(ownPid);
+    Path path = directories.getOrCreate();
     assertThat(path.getFileName().toString()).startsWith("glomers-" + ownPid + "-");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
         .isEqualTo("rwx------");
-    assertThat(directories.getOrCreate(ownPid)).isEqualTo(path);
+    assertThat(directories.getOrCreate()).isEqualTo(path);
     try (var files = Files.list(root)) {
       assertThat(files).containsExactly(path);
     }
@@ -47,63 +54,59 @@ class TemporaryDirectoriesTest {
 
   @Test
   void existingDirectoryThatOtherUsersCanReadIsRejected() throws Exception {
-    Path path = directories.getOrCreate(ownPid);
+    Path path = directories.getOrCreate();
     Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-x---"));
-    assertThatThrownBy(() -> directories.getOrCreate(ownPid))
+    assertThatThrownBy(() -> directories.getOrCreate())
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(path.toString());
   }
 
   @Test
   void symbolicLinkInPlaceOfTheDirectoryIsRejected() throws Exception {
-    Path path = directories.getOrCreate(ownPid);
+    Path path = directories.getOrCreate();
+    Files.delete(path.resolve(namespaceMarker));
     Files.delete(path);
     Files.createSymbolicLink(path, createPrivateDirectory("elsewhere"));
-    assertThatThrownBy(() -> directories.getOrCreate(ownPid)).isInstanceOf(StorageException.class);
+    assertThatThrownBy(() -> directories.getOrCreate()).isInstanceOf(StorageException.class);
   }
 
   @Test
   void missingParentProcessFailsWithAnErrorThatNamesTheDataDirProperty() {
-    assertThatThrownBy(() -> directories.getOrCreate(-1))
+    assertThatThrownBy(new TemporaryDirectories(root, () -> -1)::getOrCreate)
         .isInstanceOf(StorageException.class)
         .hasMessageStartingWith("glomers.data-dir: ");
   }
 
   @Test
-  void deletingOneNodesJournalKeepsTheJournalsOfOtherNodes() throws Exception {
-    Path directory = directories.getOrCreate(ownPid);
-    Files.createFile(directory.resolve("n0.journal"));
-    Files.createFile(directory.resolve("n1.journal"));
-    directories.deleteJournal(ownPid, "n0");
-    assertThat(directory.resolve("n0.journal")).doesNotExist();
-    assertThat(directory.resolve("n1.journal")).exists();
-    assertThat(log)
-        .singleElement()
-        .asString()
-        .contains("deleted the journal " + directory.resolve("n0.journal"), "init", "data-dir");
-  }
-
-  @Test
-  void nodeLogsWhereItLookedForItsJournalAndWhetherItFoundOne() throws Exception {
-    Path journal = directories.locate(ownPid, "n0").journal();
-    Files.createFile(journal);
-    directories.locate(ownPid, "n0");
-
-    assertThat(log)
-        .satisfiesExactly(
-            line -> assertThat(line).contains("no journal at " + journal, "exec", "data-dir"),
-            line -> assertThat(line).contains("recovering from the journal " + journal));
-  }
-
-  @Test
-  void deletingAJournalCreatesNoDirectory() {
-    directories.deleteJournal(ownPid, "n0");
+  void lookingForTheDirectoryDoesNotCreateIt() throws Exception {
+    assertThat(directories.find()).isEmpty();
     assertThat(root).isEmptyDirectory();
   }
 
   @Test
+  void cleanupKeepsTheDirectoriesOfOtherPidNamespaces() throws Exception {
+    Path ofContainer = createPrivateDirectory("glomers-999999999-17");
+    Files.move(ofContainer.resolve(namespaceMarker), ofContainer.resolve("namespace1.lock"));
+    Files.createFile(ofContainer.resolve("n1.journal"));
+    directories.getOrCreate();
+    assertThat(ofContainer.resolve("n1.journal")).exists();
+  }
+
+  @Test
+  void cleanupKeepsTheJournalOfANodeThatHasOutlivedItsParent() throws Exception {
+    NodeFiles files = NodeFiles.synced(createPrivateDirectory("glomers-999999999-17"), "n1");
+    Files.createFile(files.journal());
+    try (FileChannel lockFile = FileChannel.open(files.lockFile(), CREATE, WRITE)) {
+      lockFile.lock();
+      directories.getOrCreate();
+    }
+    assertThat(files.journal()).exists();
+  }
+
+  @Test
   void cleanupDeletesOnlyTheDirectoriesOfExitedProcesses() throws Exception {
-    Path directory = directories.getOrCreate(ownPid);
+    long livePid = ProcessHandle.current().parent().orElseThrow().pid();
+    Path directory = new TemporaryDirectories(root, () -> livePid).getOrCreate();
     Files.createFile(directory.resolve("n1.journal"));
     // The first pid is beyond Linux's range. The second is in use, but with another start time.
     Path ofExitedProcess = createPrivateDirectory("glomers-999999999-17");
@@ -112,13 +115,9 @@ class TemporaryDirectoriesTest {
       Files.createFile(ofExitedProcess.resolve(name));
       Files.createFile(ofReusedPid.resolve(name));
     }
-    directories.deleteAbandoned();
+    directories.getOrCreate();
     assertThat(ofExitedProcess).doesNotExist();
     assertThat(ofReusedPid).doesNotExist();
-    assertThat(log)
-        .satisfiesExactlyInAnyOrder(
-            line -> assertThat(line).contains("deleted", ofExitedProcess + "/n1.journal,"),
-            line -> assertThat(line).contains("deleted", ofReusedPid + "/n1.journal,"));
     assertThat(directory.resolve("n1.journal")).exists();
   }
 
@@ -138,7 +137,7 @@ class TemporaryDirectoriesTest {
     Path withLinkedJournal = createPrivateDirectory("glomers-999999999-7");
     Files.createSymbolicLink(withLinkedJournal.resolve("n1.journal"), target.resolve("n1.journal"));
 
-    directories.deleteAbandoned();
+    directories.getOrCreate();
     assertThat(withUnrelatedFiles.resolve("notes.txt")).exists();
     assertThat(withUnrelatedFiles.resolve("n2.journal")).exists();
     assertThat(withUnrelatedFiles.resolve("n1.journal")).doesNotExist();

@@ -1,0 +1,175 @@
+package dev.glomers.node;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.glomers.node.NodeStart.Reason;
+import dev.glomers.runtime.StorageException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory of a node's journals: the one that {@code glomers.data-dir} names, or else one of
+ * the {@link TemporaryDirectories}. This class decides which journals the node finds there.
+ *
+ * <p>Invariant: a process reads, writes or deletes a journal only while it holds the lock on that
+ * journal's lock file.
+ */
+final class DataDirectory {
+  /**
+   * How many times to try to lock a journal, over about five seconds. A process that is killed
+   * during a sync keeps its locks until the sync ends, so its successor may have to wait.
+   */
+  private static final int MAX_LOCK_ATTEMPTS = 50;
+
+  private final Optional<Path> configured;
+  private final String challenge;
+  private final TemporaryDirectories temporaryDirectories;
+  private final Consumer<String> log;
+
+  /** The locks that this process holds until it exits. An unreachable channel would be closed. */
+  private final Map<NodeFiles, FileChannel> locks = new ConcurrentHashMap<>();
+
+  /** Why this process was started, or null until it has received {@code init}. */
+  private @Nullable Reason startReason;
+
+  /** Creates an object that touches no file until a test begins or a journal is opened. */
+  DataDirectory(
+      Optional<String> configured,
+      String challenge,
+      TemporaryDirectories temporaryDirectories,
+      Consumer<String> log) {
+    this.configured = configured.map(name -> Path.of(name).toAbsolutePath());
+    this.challenge = challenge;
+    this.temporaryDirectories = temporaryDirectories;
+    this.log = log;
+  }
+
+  /**
+   * Records why the node was started, and deletes the journals of an earlier test if a new test
+   * begins. The deletion must precede the reply to {@code init}, because Maelstrom may kill the
+   * node right after that reply.
+   */
+  void onInit(NodeStart start, Disk disk) {
+    if (startReason != null) {
+      return;
+    }
+    startReason = start.reason();
+    try {
+      if (startReason == Reason.NEW_TEST) {
+        deleteEarlierJournals(start.nodeId(), disk);
+      }
+    } catch (IOException e) {
+      throw new StorageException("cannot delete the journal of an earlier test: " + e);
+    }
+  }
+
+  private void deleteEarlierJournals(String node, Disk disk) throws IOException {
+    Path directory =
+        (configured.isPresent() ? configured : temporaryDirectories.find()).orElse(null);
+    if (directory == null || !Files.isDirectory(directory)) {
+      return;
+    }
+    for (NodeFiles files : NodeFiles.findTemporary(directory, node, challenge)) {
+      delete(files, disk);
+    }
+    // A synced journal in the user's own directory outlives every test.
+    NodeFiles synced = NodeFiles.synced(directory, node);
+    if (configured.isEmpty() && Files.exists(synced.journal())) {
+      delete(synced, disk);
+      log.accept(
+          "deleted the journal %s, because the init message is that of a new Maelstrom test. Set glomers.data-dir to keep journals."
+              .formatted(synced.journal()));
+    }
+  }
+
+  private static void delete(NodeFiles files, Disk disk) throws IOException {
+    FileChannel lock = awaitLock(files, disk);
+    try (lock) {
+      Files.deleteIfExists(files.journal());
+    }
+  }
+
+  /** Returns false for a node that is started by hand, unless the user has chosen a directory. */
+  boolean keepsTemporaryJournals() {
+    return startReason != null && (startReason != Reason.MANUAL || configured.isPresent());
+  }
+
+  /** Locks the node's synced journal, and returns the journal's path. */
+  Path lockSyncedJournal(String node, Disk disk) throws IOException {
+    Path journal = lock(NodeFiles.synced(create(disk), node), disk);
+    if (configured.isEmpty()) {
+      log.accept(
+          Files.exists(journal)
+              ? "recovering from the journal " + journal
+              : describeMissing(journal));
+    }
+    return journal;
+  }
+
+  /** Locks an engine's temporary journal, and returns the journal's path. */
+  Path lockTemporaryJournal(String node, String engine, Disk disk) throws IOException {
+    Path journal = lock(NodeFiles.temporary(create(disk), node, challenge, engine), disk);
+    if (configured.isEmpty() && startReason == Reason.RESTART && !Files.exists(journal)) {
+      log.accept(describeMissing(journal));
+    }
+    return journal;
+  }
+
+  private static String describeMissing(Path journal) {
+    return ("found no journal at %s, so this node starts empty. The directory is named after the"
+            + " node's parent process. If this is a restart, start the node with exec in any"
+            + " wrapper script, or set glomers.data-dir.")
+        .formatted(journal);
+  }
+
+  private Path lock(NodeFiles files, Disk disk) throws IOException {
+    // A challenge whose start has failed opens its journal again at the next init.
+    if (!locks.containsKey(files)) {
+      locks.put(files, awaitLock(files, disk));
+    }
+    return files.journal();
+  }
+
+  private static FileChannel awaitLock(NodeFiles files, Disk disk) throws IOException {
+    FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE);
+    for (int attempt = 1; !disk.tryLock(lockFile); attempt++) {
+      if (attempt == MAX_LOCK_ATTEMPTS) {
+        lockFile.close();
+        throw new StorageException(files.lockFile() + ": another process has this journal open");
+      }
+      disk.sleepBeforeLockRetry();
+    }
+    return lockFile;
+  }
+
+  private Path create(Disk disk) throws IOException {
+    return configured.isPresent()
+        ? createDirectories(configured.get(), disk)
+        : temporaryDirectories.getOrCreate();
+  }
+
+  /** Creates a directory and its missing ancestors durably, and returns the directory. */
+  private static Path createDirectories(Path directory, Disk disk) throws IOException {
+    Path parent = directory.getParent();
+    if (parent != null && !Files.isDirectory(directory)) {
+      createDirectories(parent, disk);
+      try {
+        // Unlike createDirectory, this succeeds if another node has just created the directory.
+        Files.createDirectories(directory);
+      } catch (FileAlreadyExistsException e) {
+        throw new StorageException("glomers.data-dir: " + directory + " is not a directory");
+      }
+      disk.syncDirectory(parent);
+    }
+    return directory;
+  }
+}
