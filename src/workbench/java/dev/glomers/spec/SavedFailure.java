@@ -1,5 +1,7 @@
 package dev.glomers.spec;
 
+import static dev.glomers.spec.FormerDefaults.CURRENT_FORMAT;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -7,6 +9,8 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.explanation.Shrinker;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
 import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.error.UserError;
@@ -36,9 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param anomaly the description of the anomaly that the run was shrunk for, which begins with the
  *     anomaly's kind
  * @param version the version of the program that saved the failure
- * @param format the version of the file format. Only a failure with a module needs format 3, and
- *     only one with a Cargo project needs format 4, so earlier versions can still read all other
- *     failures.
+ * @param format the version of the file format
  * @param module the WebAssembly module that the nodes ran, or null if they ran a Java solution
  */
 @RegisterForReflection
@@ -52,17 +54,13 @@ public record SavedFailure(
     int format,
     @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
         @Nullable SavedModule module) {
-  private static final int FORMAT = 2;
-  private static final int FORMAT_WITH_MODULE = 3;
-  private static final int FORMAT_WITH_CARGO = 4;
-
   /** Migrates a file of format 1, which used other names for the latency distributions. */
   public SavedFailure {
-    if (format < FORMAT) {
+    if (format < 2) {
       options = new LinkedHashMap<>(options);
       options.computeIfPresent(
           "--latency-dist", (name, kind) -> LatencyDistribution.nameFromVersion1(kind));
-      format = FORMAT;
+      format = 2;
     }
   }
 
@@ -86,7 +84,7 @@ public record SavedFailure(
         properties,
         failure.anomaly().toString(),
         BuildVersion.text(),
-        module.map(saved -> saved.cargo() ? FORMAT_WITH_CARGO : FORMAT_WITH_MODULE).orElse(FORMAT),
+        CURRENT_FORMAT,
         module.orElse(null));
   }
 
@@ -96,7 +94,7 @@ public record SavedFailure(
       JsonNode json = StoredJson.MAPPER.readTree(text);
       SavedFailure saved =
           StoredJson.toRecord(
-              json, SavedFailure.class, FORMAT_WITH_CARGO, List.of("part", "seed", "options"));
+              json, SavedFailure.class, CURRENT_FORMAT, List.of("part", "seed", "options"));
       return saved.withModule(module -> module.readFrom(directoryOf(file)));
     } catch (UserError e) {
       throw new UserError("--replay: " + file + ": " + e.getMessage());
@@ -165,11 +163,15 @@ public record SavedFailure(
     List<String> arguments = new ArrayList<>(List.of(part));
     options.forEach(
         (name, value) -> arguments.addAll(value.isEmpty() ? List.of(name) : List.of(name, value)));
-    return ReplayCommand.parseArguments(arguments)
-        .program(programToReplay(replacement))
-        .properties(properties)
-        .seed(seed)
-        .build();
+    TestSpec spec =
+        ReplayCommand.parseArguments(arguments)
+            .program(programToReplay(replacement))
+            .properties(properties)
+            .seed(seed)
+            .build();
+    // A module reads no properties. An unknown part is reported when the test runs.
+    List<Part> parts = spec.program() == null ? Parts.find().matching(part) : List.of();
+    return parts.isEmpty() ? spec : FormerDefaults.restore(spec, format, parts.get(0));
   }
 
   private @Nullable UserProgram programToReplay(@Nullable UserProgram replacement) {

@@ -106,7 +106,7 @@ function openAddress() {
   if (given.source === "simulator" && (kind === "jdk-exponential" || (kind === "exponential" && !(address.get("v") > 1)))) {
     view.notice = `An older version drew other latencies for this link. For its very run: glomers watch '#${textOf(address)}'`;
     address.set("latency-dist", "exponential");
-    address.set("v", 2);
+    address.set("v", Math.max(2, address.get("v")));
   }
   write(ui.failure, "");
   ui.run.hidden = true;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.network.LatencyDistribution;
+import dev.glomers.spec.FormerDefaults;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.InvalidSettingException;
 import java.net.URLDecoder;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * The parameters that identify a simulated run, in the form of a URL query string, such as {@code
- * part=3c-broadcast&v=2&seed=7&rate=10}. The address follows the {@code #} in a link to the
+ * part=3c-broadcast&v=5&seed=7&rate=10}. The address follows the {@code #} in a link to the
  * visualizer, and is one of the written forms of a {@link TestSpec}. A parameter may occur more
  * than once. The parameters are:
  *
@@ -39,9 +40,6 @@ import java.util.stream.Collectors;
  * </ul>
  */
 public final class RunAddress {
-  /** The format version of newly created addresses. An address without {@code v} has version 1. */
-  private static final String FORMAT_VERSION = "2";
-
   /** The number of hexadecimal digits of a module's hash that an address holds. */
   private static final int HASH_DIGITS = 12;
 
@@ -73,7 +71,9 @@ public final class RunAddress {
 
   /** Creates the address of a part's official test, in the current format version. */
   public static RunAddress of(String partName) {
-    return new RunAddress().add(PART, partName).add(VERSION, FORMAT_VERSION);
+    return new RunAddress()
+        .add(PART, partName)
+        .add(VERSION, Integer.toString(FormerDefaults.CURRENT_FORMAT));
   }
 
   /** Creates the address of a test. An address cannot name the test's program. */
@@ -128,7 +128,7 @@ public final class RunAddress {
   public TestSpec toSpec(Predicate<String> isDeclaredProperty) {
     TestSpec.Builder spec =
         TestSpec.of(part()).seed(getLong(SEED, 1)).interventions(values(INTERVENTION));
-    boolean isVersion1 = getLong(VERSION, 1) < 2;
+    boolean isVersion1 = version() < 2;
     for (String name : names()) {
       if (RESERVED.contains(name)) {
         continue;
@@ -153,6 +153,11 @@ public final class RunAddress {
   /** Returns the name or number of the part, or "" if the address has none. */
   public String part() {
     return get(PART);
+  }
+
+  /** Returns the version of the address format. An address without {@code v} has version 1. */
+  long version() {
+    return getLong(VERSION, 1);
   }
 
   /** Returns whether the nodes run the user's module. */

@@ -10,6 +10,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
+import dev.glomers.spec.FormerDefaults;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.InvalidSettingException;
 import java.util.Optional;
@@ -52,6 +53,9 @@ public record SimulatedRun(
     ModuleView module = address.needsModule() ? servedModule : null;
     Part unchanged = partByName.apply(address.part());
     TestSpec spec = address.toSpec(unchanged::declares);
+    if (module == null) {
+      spec = FormerDefaults.restore(spec, address.version(), unchanged);
+    }
     Part part = unchanged.with(spec.properties());
     if (part.lacksSelectedSolution()) {
       throw new InvalidSettingException("--solution: " + part.name() + " has no textbook solution");
