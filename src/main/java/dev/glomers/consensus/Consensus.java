@@ -121,9 +121,9 @@ public final class Consensus {
     ConfigChecks.requireAtLeast(Duration.ZERO, config.interval(), "glomers.consensus.interval");
     ConfigChecks.requireAtLeast(
         Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
-    if (config.durability() != Durability.MEMORY && config.durability() != Durability.DISK) {
+    if (config.durability() == Durability.SEQ_KV || config.durability() == Durability.LIN_KV) {
       throw new InvalidSettingException(
-          "glomers.durability: consensus supports only memory and disk, not "
+          "glomers.durability: consensus supports only temporary, disk and memory, not "
               + config.durability());
     }
   }
@@ -155,8 +155,13 @@ public final class Consensus {
       Handlers on,
       Duration clientTimeout,
       BiFunction<Map<Json, Json>, Json, R> machine) {
-    Storage disk = config.durability() == Durability.DISK ? storage.get() : null;
-    PersistentState state = new PersistentState(disk, scheduler);
+    Storage journal =
+        switch (config.durability()) {
+          case TEMPORARY -> storage.get().temporaryJournal("raft").orElse(null);
+          case DISK -> storage.get();
+          case MEMORY, SEQ_KV, LIN_KV -> null;
+        };
+    PersistentState state = new PersistentState(journal, scheduler);
     ActiveClients clients = new ActiveClients(scheduler);
     long incarnation = scheduler.random().nextLong(Long.MAX_VALUE);
     String session = cluster.self() + "." + incarnation;

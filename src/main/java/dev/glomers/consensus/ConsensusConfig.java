@@ -36,9 +36,9 @@ public interface ConsensusConfig {
   long snapshotBytes();
 
   /**
-   * Where a node keeps its current term, its vote and its log. Raft accepts only {@code memory} and
-   * {@code disk}, and is safe against crashes only with {@code disk}.
+   * Where a node keeps its current term, its vote and its log. Raft accepts only {@code temporary},
+   * {@code disk} and {@code memory}. With {@code memory}, it is not safe against kills.
    */
-  @WithDefault("${glomers.durability:memory}")
+  @WithDefault("${glomers.durability:temporary}")
   Durability durability();
 }

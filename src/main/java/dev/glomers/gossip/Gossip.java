@@ -22,9 +22,11 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -105,11 +107,12 @@ public final class Gossip {
   /**
    * Returns whether this node persists each item before it sends the item. A restarted node then
    * recovers everything that it had sent before it crashed, unless its journal is lost or outdated.
+   * A node that is started by hand may keep no {@linkplain Durability#TEMPORARY temporary} journal.
    */
   public boolean isDurable() {
     return switch (config.durability()) {
       case MEMORY -> false;
-      case DISK -> true;
+      case DISK, TEMPORARY -> true;
       // With RECEIVED, a node sends an item to its peers before the key-value store holds it.
       case SEQ_KV, LIN_KV -> acknowledge() != Acknowledge.RECEIVED;
     };
@@ -125,18 +128,21 @@ public final class Gossip {
    */
   public <I extends Items> CompletionStage<I> start(
       Cluster cluster, Handlers on, Function<Replication, I> items) {
-    if (config.durability() == Durability.MEMORY) {
-      long number = Incarnations.numberFromClock(scheduler.wallClock(), scheduler.random());
-      return start(cluster, on, NonBlockingFuture.done().thenApply(unused -> number), items);
+    LongUnaryOperator numberAfter =
+        last -> Incarnations.numberAfter(last, scheduler.wallClock(), scheduler.random());
+    if (!usesDiskOrStore()) {
+      return startAfter(recoverTemporary(cluster, numberAfter), cluster, on, items);
     }
     // Recovery may send requests. It is deferred only to let the reply to init go first.
-    CompletionStage<Recovery> recovered = Deferred.start(scheduler, recoveryProcedure(cluster));
-    return startAfter(recovered, isDurable(), cluster, on, items);
+    CompletionStage<Recovery> recovered =
+        Deferred.start(scheduler, recoveryProcedure(cluster, numberAfter));
+    return startAfter(recovered, cluster, on, items);
   }
 
   /**
-   * Starts replication on this node without persistence, with an incarnation number that the caller
-   * supplies. Incoming gossip messages wait until that number is known.
+   * Starts replication on this node with an incarnation number that the caller supplies. Incoming
+   * gossip messages wait until that number is known. The node persists its items only with the
+   * durability {@code temporary}.
    *
    * @param incarnationNumber a number that no earlier run of this node has used. If the number is
    *     greater than all earlier numbers, peers that have seen it ignore delayed messages from the
@@ -149,24 +155,42 @@ public final class Gossip {
       Handlers on,
       CompletionStage<Long> incarnationNumber,
       Function<Replication, I> items) {
-    if (config.durability() != Durability.MEMORY) {
+    if (usesDiskOrStore()) {
       ConfigChecks.warn(
-          "glomers.durability has no effect, because the challenge passes its own incarnation"
-              + " number to Gossip.start");
+          "the node persists nothing, because a challenge that passes its own incarnation number"
+              + " to Gossip.start supports only glomers.durability=temporary");
     }
-    return startAfter(
-        incarnationNumber.thenApply(Recovery::inMemory),
-        /* persistBeforeSending= */ false,
-        cluster,
-        on,
-        items);
+    CompletionStage<Recovery> recovered =
+        incarnationNumber.thenCompose(number -> recoverTemporary(cluster, last -> number));
+    return startAfter(recovered, cluster, on, items);
+  }
+
+  private boolean usesDiskOrStore() {
+    return config.durability() != Durability.MEMORY && config.durability() != Durability.TEMPORARY;
+  }
+
+  /** Reads this node's temporary journal at once. A node that keeps none starts empty. */
+  private CompletionStage<Recovery> recoverTemporary(
+      Cluster cluster, LongUnaryOperator numberAfter) {
+    Optional<Storage> journal =
+        config.durability() == Durability.TEMPORARY
+            ? storage.get().temporaryJournal("gossip")
+            : Optional.empty();
+    if (journal.isPresent()) {
+      return DiskJournal.recover(
+          journal.get(), Durability.TEMPORARY, scheduler, cluster.self(), numberAfter);
+    }
+    long number = numberAfter.applyAsLong(Incarnations.NO_NUMBER);
+    return NonBlockingFuture.done().thenApply(unused -> Recovery.inMemory(number));
   }
 
   /** Returns the action that reads this node's persisted items from the disk or key-value store. */
-  private Supplier<CompletionStage<Recovery>> recoveryProcedure(Cluster cluster) {
+  private Supplier<CompletionStage<Recovery>> recoveryProcedure(
+      Cluster cluster, LongUnaryOperator numberAfter) {
     if (config.durability() == Durability.DISK) {
       Storage disk = storage.get();
-      return () -> DiskJournal.recover(disk, scheduler, cluster.self());
+      return () ->
+          DiskJournal.recover(disk, Durability.DISK, scheduler, cluster.self(), numberAfter);
     }
     KvClient kv = config.durability() == Durability.SEQ_KV ? seqKv : linKv;
     return new KvPersister(kv, scheduler, config.storeDelay(), cluster)::recover;
@@ -174,7 +198,6 @@ public final class Gossip {
 
   private <I extends Items> CompletionStage<I> startAfter(
       CompletionStage<Recovery> recovered,
-      boolean persistBeforeSending,
       Cluster cluster,
       Handlers on,
       Function<Replication, I> createItems) {
@@ -203,7 +226,7 @@ public final class Gossip {
                       bus,
                       scheduler,
                       config,
-                      persistBeforeSending,
+                      /* persistBeforeSending= */ isDurable() && recovery.persists(),
                       cluster,
                       new Incarnations(incarnation),
                       recovery,

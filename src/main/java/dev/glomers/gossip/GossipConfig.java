@@ -17,7 +17,7 @@ public interface GossipConfig extends SchedulingConfig {
   Topology topology();
 
   /** Where a node persists its items. */
-  @WithDefault("${glomers.durability:memory}")
+  @WithDefault("${glomers.durability:temporary}")
   Durability durability();
 
   /**
@@ -52,11 +52,12 @@ public interface GossipConfig extends SchedulingConfig {
   enum Acknowledge {
     /**
      * The node replies as soon as it holds the item, and writes to a key-value store afterward.
-     * With the durability {@code disk}, this level is the same as {@link #STORED}.
+     * With the durability {@code temporary} or {@code disk}, this level is the same as {@link
+     * #STORED}.
      */
     RECEIVED,
     /**
-     * The node replies once its disk or the key-value store holds the item. With the durability
+     * The node replies once its journal or the key-value store holds the item. With the durability
      * {@code memory}, this level is the same as {@link #RECEIVED}.
      */
     STORED,

@@ -26,6 +26,9 @@ final class PendingReplies {
 
   /** Returns a stage with the operation's outcome, unless the disk refuses a write first. */
   <T> CompletionStage<T> add(CompletionStage<T> operation, ErrorCode code) {
+    if (replies.isEmpty() && operation.toCompletableFuture().isDone()) {
+      return operation;
+    }
     CompletableFuture<T> reply = new NonBlockingFuture<>();
     Pending pending = new Pending(reply, code);
     replies.add(pending);

@@ -91,8 +91,7 @@ public final class Replication implements Observed {
     clientAcks = new ClientAcks(config, replica, membership, stability);
 
     applyAll(Encoding.decode(recovery.extents()));
-    boolean mayHaveLostJournal =
-        config.durability() == Durability.DISK && recovery.extents().isEmpty();
+    boolean mayHaveLostJournal = usesJournal() && recovery.extents().isEmpty();
     hasRecovered = persistBeforeSending && !mayHaveLostJournal;
     if (persistBeforeSending) {
       replica.trackDurability();
@@ -111,6 +110,10 @@ public final class Replication implements Observed {
     // In a single-node cluster, all recovered items are stable at once.
     updateStabilityAndClientAcks();
     scheduler.every(Repair.CHECK_INTERVAL, this::onTick);
+  }
+
+  private boolean usesJournal() {
+    return config.durability() == Durability.DISK || config.durability() == Durability.TEMPORARY;
   }
 
   private boolean dropsItems() {
@@ -189,9 +192,10 @@ public final class Replication implements Observed {
     persister.persist();
     // If the item is not durable yet, onDurable schedules the batch later.
     if (replica.isAllDurable()) {
-      outbox.scheduleBatches();
-      // No peer holds the new item yet, so it can be stable only if there are no peers.
-      if (membership.peerCount() == 0) {
+      if (membership.peerCount() > 0) {
+        outbox.scheduleBatches();
+      } else {
+        // No peer holds the new item yet, so it can be stable only if there are no peers.
         updateStabilityAndClientAcks();
       }
     }
@@ -200,11 +204,23 @@ public final class Replication implements Observed {
 
   /**
    * Returns a stage that completes once all items that this incarnation has added so far are
-   * replicated as widely as {@link GossipConfig#acknowledge()} requires. With a journal, the stage
-   * also waits until the journal holds all items received so far.
+   * replicated as widely as {@link GossipConfig#acknowledge()} requires. With the durability {@code
+   * disk}, the stage also waits until the journal holds all items received so far.
    */
   public CompletionStage<Void> whenAllReplicated() {
     return clientAcks.await(incarnation(), length(incarnation()));
+  }
+
+  /**
+   * Returns a stage that completes once a read may show the items that this node holds. The stage
+   * is that of {@link #whenAllReplicated}, except that a read never waits for a temporary journal
+   * alone. While the disk is full, a read may therefore show an unacknowledged item that a kill
+   * would lose.
+   */
+  public CompletionStage<Void> whenReadable() {
+    boolean waitsForNothing =
+        config.durability() == Durability.TEMPORARY && !config.acknowledge().waitsForPeers();
+    return waitsForNothing ? NonBlockingFuture.done() : whenAllReplicated();
   }
 
   /**
@@ -216,7 +232,7 @@ public final class Replication implements Observed {
    *     if the operation changes any state.
    */
   public <T> CompletionStage<T> failOnFullDisk(CompletionStage<T> operation, ErrorCode code) {
-    return config.durability() == Durability.DISK ? pendingReplies.add(operation, code) : operation;
+    return usesJournal() ? pendingReplies.add(operation, code) : operation;
   }
 
   /**

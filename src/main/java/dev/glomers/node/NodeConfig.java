@@ -29,7 +29,7 @@ public interface NodeConfig extends NeverDeferred {
    * Where a node persists its state. Solutions that use neither gossip nor Raft ignore this
    * property.
    */
-  @WithDefault("memory")
+  @WithDefault("temporary")
   Durability durability();
 
   /**
@@ -40,9 +40,10 @@ public interface NodeConfig extends NeverDeferred {
   Duration drainTimeout();
 
   /**
-   * The directory for the nodes' journals, which is created if necessary and never emptied. If this
-   * property is not set, the nodes share a temporary directory, in which a restarted node finds its
-   * journal but every new Maelstrom test starts without journals. Simulated nodes write no files.
+   * The directory for the nodes' journals, which is created if necessary. A new test deletes only
+   * the journals of the durability {@code temporary} there. If this property is not set, the nodes
+   * share a temporary directory, in which a restarted node finds its journals but every new test
+   * starts without any. Simulated nodes write no files.
    */
   Optional<String> dataDir();
 }

@@ -31,9 +31,12 @@ public interface PartConfig extends NeverDeferred {
   /**
    * The faults that the part's tuned solution tolerates. {@code glomers simulate --swarm} injects a
    * random subset of these faults in each run, even if {@code --solution} selects another solution.
+   * The default includes {@code kill} only for Glomers' own tuned solutions, with the durability
+   * and the acknowledgement level that they ship with.
    */
   @WithDefault(
-      "partition,one-way,loss,duplication,reordering,latency,clock,pause,slow-services,service-loss")
+      "partition,one-way,loss,duplication,reordering,latency,clock,pause,slow-services,service-loss,"
+          + "${crash-faults.${crash-faults.key:}:}")
   List<String> withstands();
 
   /**

@@ -24,5 +24,13 @@ public enum Durability {
   /**
    * The same as {@link #SEQ_KV}, but with Maelstrom's linearizable key-value store, {@code lin-kv}.
    */
-  LIN_KV
+  LIN_KV,
+
+  /**
+   * The node writes all of its state to a {@linkplain Storage#temporaryJournal temporary journal}
+   * before it replies, and waits for no sync. The state survives a kill of the node's process, but
+   * not a crash of the machine, and every new test starts empty. A node that is started by hand
+   * keeps this journal only if {@code glomers.data-dir} is set.
+   */
+  TEMPORARY
 }

@@ -95,7 +95,7 @@ import java.util.function.Function;
  * <ul>
  *   <li>In part 5b, lin-kv holds each entry before any client or peer sees it. A restarted node
  *       reads the logs of all nodes from there, and so finds every such offset.
- *   <li>Memory (part 5c) and journals can be lost. A node that relies on them restarts at a ceiling
+ *   <li>Memory and journals (part 5c) can be lost. A node that relies on them restarts at a ceiling
  *       that lin-kv keeps above every offset in use ({@link OffsetReservation}). The only node of a
  *       cluster reserves no offsets, and so reuses those of the entries that it has lost.
  * </ul>
@@ -204,17 +204,18 @@ public final class Kafka implements Challenge {
     Function<Replication, KafkaReplica> newReplica =
         replication ->
             new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
-    boolean isInStore = gossip.isDurable() && gossip.durability() != Durability.DISK;
-    if (isInStore || cluster.size() == 1) {
+    Durability durability = gossip.durability();
+    boolean usesStore = durability == Durability.SEQ_KV || durability == Durability.LIN_KV;
+    if ((usesStore && gossip.isDurable()) || cluster.size() == 1) {
       return gossip.start(cluster, on, newReplica).thenApply(KafkaReplica::beginRecovery);
     }
     offsetBlockWarnings(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletionStage<Long> firstOffset = reservation.start(cluster.self());
-    // Case 4 needs ordered incarnations. Without a journal or a store, only lin-kv can order them.
+    // Case 4 needs ordered incarnations. Without a disk or a store, only lin-kv can order them.
     CompletionStage<KafkaReplica> started =
-        gossip.durability() == Durability.MEMORY
-            ? gossip.start(cluster, on, firstOffset, newReplica)
-            : gossip.start(cluster, on, newReplica);
+        usesStore || durability == Durability.DISK
+            ? gossip.start(cluster, on, newReplica)
+            : gossip.start(cluster, on, firstOffset, newReplica);
     return started.thenApply(KafkaReplica::beginRecovery);
   }
 

@@ -1,6 +1,7 @@
 package dev.glomers.gossip.logs;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Tuple;
 import java.util.List;
 
@@ -19,6 +20,24 @@ import java.util.List;
 public record Extent(String name, int from, List<Json> items) implements Tuple {
   /** Returns the total number of items in the extents. An extent without items counts as one. */
   public static int totalSize(List<Extent> extents) {
-    return extents.stream().mapToInt(extent -> Math.max(1, extent.items().size())).sum();
+    int size = 0;
+    for (Extent extent : extents) {
+      size += Math.max(1, extent.items().size());
+    }
+    return size;
+  }
+
+  /**
+   * Returns the same value as {@link Json#of}, but avoids its reflection, because a temporary
+   * journal encodes one extent for every write.
+   */
+  public Json toJson() {
+    JsonWriter out = new JsonWriter();
+    out.put('[').string(name).put(',').number(from).put(',').put('[');
+    for (Json item : items) {
+      out.commaUnlessFirst();
+      out.value(item);
+    }
+    return Json.ofTrustedText(out.put(']').put(']').toByteArray());
   }
 }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * 36. Of two incarnations of one node, the one with the greater number counts as newer.
  */
 public final class Incarnations {
+  /** Stands for the last number of a node that remembers no earlier incarnation. */
+  public static final long NO_NUMBER = -1;
+
   private static final int RADIX = 36;
 
   /**
@@ -35,7 +38,7 @@ public final class Incarnations {
   }
 
   /** Derives an incarnation number from the wall clock, for a node whose state may be lost. */
-  public static long numberFromClock(Instant now, RandomGenerator random) {
+  private static long numberFromClock(Instant now, RandomGenerator random) {
     return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
   }
 

@@ -8,6 +8,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,12 @@ public final class Replica {
 
   /** All arrivals, oldest first. An arrival never moves, and a dropped item keeps its slot. */
   private final List<Arrival> arrivals = new ArrayList<>();
+
+  /**
+   * The indexes of the arrivals that {@link #arrivalsAfter} has found obsolete, which they remain.
+   * Without this set, every compaction of a journal would examine all arrivals since the start.
+   */
+  private final BitSet knownObsolete = new BitSet();
 
   private final Map<String, Log> logsByName = new HashMap<>();
 
@@ -283,9 +290,17 @@ public final class Replica {
 
   /** Returns the arrivals after the first {@code count}, durable or not, without obsolete ones. */
   public List<Arrival> arrivalsAfter(int count) {
-    return arrivals.subList(count, arrivals.size()).stream()
-        .filter(arrival -> !isObsolete(arrival, version))
-        .toList();
+    List<Arrival> live = new ArrayList<>();
+    for (int index = knownObsolete.nextClearBit(count);
+        index < arrivals.size();
+        index = knownObsolete.nextClearBit(index + 1)) {
+      if (isObsolete(arrivals.get(index), version)) {
+        knownObsolete.set(index);
+      } else {
+        live.add(arrivals.get(index));
+      }
+    }
+    return live;
   }
 
   /**

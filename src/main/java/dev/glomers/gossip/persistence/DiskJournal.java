@@ -7,7 +7,9 @@ import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.GroupCommit;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Scheduler;
@@ -16,10 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A write-ahead log on the local disk that holds all of a node's arrivals, in arrival order.
- * Arrivals that come during a write share the next write (group commit).
+ * Arrivals that come during a write share the next write (group commit). A {@linkplain
+ * Storage#temporaryJournal temporary journal} is not synced, so its writes end within {@link
+ * #persist}, and the group commit only retries a write that the disk has refused.
  *
  * <p>A journal may be missing, outdated or cut short, so it cannot prove that an incarnation number
  * is unused. A node therefore takes its number from the wall clock, as a node without a disk does.
@@ -39,9 +44,10 @@ public final class DiskJournal implements Persister {
   /** A journal with at most this many entries is not worth compacting. */
   private static final int MIN_COMPACTION_THRESHOLD = 4096;
 
+  private final Storage storage;
+  private final Durability durability;
   private final GroupCommit groupCommit;
   private final Replica replica;
-  private final IntConsumer onDurable;
 
   /** The incarnation of the last start marker that this process has written, if any. */
   private String markedIncarnation = "";
@@ -56,25 +62,48 @@ public final class DiskJournal implements Persister {
   private int compactionThreshold;
 
   private DiskJournal(
-      Storage storage, Scheduler scheduler, int size, Replica replica, IntConsumer onDurable) {
-    groupCommit = new GroupCommit(storage, scheduler, this::prepareWrite);
+      Storage storage,
+      Durability durability,
+      Scheduler scheduler,
+      int size,
+      Replica replica,
+      IntConsumer onDurable) {
+    this.storage = storage;
+    this.durability = durability;
+    groupCommit = new GroupCommit(storage, scheduler, () -> prepareWrite(onDurable));
     this.size = size;
     this.replica = replica;
-    this.onDurable = onDurable;
     writtenCount = replica.arrivalCount();
   }
 
-  /** Reads the node's journal, and chooses the number of the new incarnation. */
+  /**
+   * Reads the node's journal, and chooses the number of the new incarnation.
+   *
+   * @param durability whether the journal is the node's {@code DISK} or a {@code TEMPORARY} one
+   * @param numberAfter chooses the number, given the highest number in the journal
+   */
   public static CompletionStage<Recovery> recover(
-      Storage storage, Scheduler scheduler, String node) {
+      Storage storage,
+      Durability durability,
+      Scheduler scheduler,
+      String node,
+      LongUnaryOperator numberAfter) {
     List<Extent> records = new ArrayList<>();
     return storage
         .open(node, record -> records.add(record.as(Extent.class)))
-        .thenApply(unused -> recoveryFrom(records, storage, scheduler));
+        .thenApply(
+            unused -> {
+              int size = Extent.totalSize(records);
+              Factory factory =
+                  (replica, storesCauses, onDurable) ->
+                      new DiskJournal(storage, durability, scheduler, size, replica, onDurable);
+              return recoveryFrom(records, numberAfter, factory);
+            });
   }
 
-  private static Recovery recoveryFrom(List<Extent> records, Storage storage, Scheduler scheduler) {
-    long lastIncarnation = -1;
+  private static Recovery recoveryFrom(
+      List<Extent> records, LongUnaryOperator numberAfter, Factory factory) {
+    long lastIncarnation = Incarnations.NO_NUMBER;
     List<Extent> data = new ArrayList<>();
     List<Extent> group = new ArrayList<>();
     int missingCount = 0;
@@ -92,18 +121,26 @@ public final class DiskJournal implements Persister {
         }
       }
     }
-    int size = Extent.totalSize(records);
-    return new Recovery(
-        Incarnations.numberAfter(lastIncarnation, scheduler.wallClock(), scheduler.random()),
-        data,
-        (replica, storesCauses, onDurable) ->
-            new DiskJournal(storage, scheduler, size, replica, onDurable));
+    return new Recovery(numberAfter.applyAsLong(lastIncarnation), data, factory);
   }
 
   @Override
   public void persist() {
+    if (durability == Durability.TEMPORARY && !replica.isAllDurable() && !groupCommit.isFull()) {
+      writeAtOnce();
+    }
     if (!replica.isAllDurable()) {
       groupCommit.write();
+    }
+  }
+
+  /** Marks the new arrivals as durable if the temporary journal accepts them. */
+  private void writeAtOnce() {
+    GroupCommit.Changes changes = prepareWrite(replica::markDurable);
+    CompletionStage<Void> write =
+        changes.replace() ? storage.replace(changes.records()) : storage.append(changes.records());
+    if (!write.toCompletableFuture().isCompletedExceptionally()) {
+      changes.durable().run();
     }
   }
 
@@ -121,12 +158,12 @@ public final class DiskJournal implements Persister {
   }
 
   /** Chooses the records of the next write: the new arrivals, or all live arrivals to compact. */
-  private GroupCommit.Changes prepareWrite() {
+  private GroupCommit.Changes prepareWrite(IntConsumer onDurable) {
     int arrivalCount = replica.arrivalCount();
     String incarnation = replica.ownLog();
     boolean isStartMarkerWritten = incarnation.equals(markedIncarnation);
     List<Arrival> unwritten = replica.arrivalsAfter(writtenCount);
-    if (isStartMarkerWritten && unwritten.stream().noneMatch(Item.class::isInstance)) {
+    if (isStartMarkerWritten && !containsItem(unwritten)) {
       // A restarted node can work out stability again, so stability notices count as durable
       // without a write of their own. They reach the disk together with the next item.
       return new GroupCommit.Changes(false, List.of(), () -> onDurable.accept(arrivalCount));
@@ -152,7 +189,20 @@ public final class DiskJournal implements Persister {
           writtenCount = arrivalCount;
           onDurable.accept(arrivalCount);
         };
-    return new GroupCommit.Changes(compacts, records, onWritten);
+    List<Json> encoded = new ArrayList<>();
+    for (Extent record : records) {
+      encoded.add(record.toJson());
+    }
+    return new GroupCommit.Changes(compacts, encoded, onWritten);
+  }
+
+  private static boolean containsItem(List<Arrival> arrivals) {
+    for (Arrival arrival : arrivals) {
+      if (arrival instanceof Item) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static int thresholdFor(int liveSize) {

@@ -18,10 +18,16 @@ public interface Persister {
    * @param persisterFactory creates the persister for the new run
    */
   record Recovery(long incarnationNumber, List<Extent> extents, Factory persisterFactory) {
+    private static final Factory IN_MEMORY = (replica, storesCauses, onDurable) -> () -> {};
+
     /** Returns the starting state of a node that has recovered nothing and persists nothing. */
     public static Recovery inMemory(long incarnationNumber) {
-      Persister noOp = () -> {};
-      return new Recovery(incarnationNumber, List.of(), (replica, storesCauses, onDurable) -> noOp);
+      return new Recovery(incarnationNumber, List.of(), IN_MEMORY);
+    }
+
+    /** Returns whether the new run writes its items to a journal or a store. */
+    public boolean persists() {
+      return !persisterFactory.equals(IN_MEMORY);
     }
   }
 
@@ -31,7 +37,8 @@ public interface Persister {
      * Creates a persister that saves the replica's later arrivals.
      *
      * @param storesCauses whether an item may be stored only with the items that arrived before it
-     * @param onDurable receives the number of the replica's arrivals that have become durable
+     * @param onDurable receives the number of the replica's arrivals that have become durable,
+     *     unless {@link #persist} has already marked them as durable before it returned
      */
     Persister create(Replica replica, boolean storesCauses, IntConsumer onDurable);
   }

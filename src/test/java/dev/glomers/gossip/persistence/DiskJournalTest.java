@@ -11,6 +11,7 @@ import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.TestInvariants;
@@ -96,7 +97,14 @@ class DiskJournalTest {
    */
   private final class Incarnation {
     private final Persister.Recovery recovery =
-        DiskJournal.recover(disk, scheduler, "n1").toCompletableFuture().join();
+        DiskJournal.recover(
+                disk,
+                Durability.DISK,
+                scheduler,
+                "n1",
+                last -> Incarnations.numberAfter(last, scheduler.wallClock(), scheduler.random()))
+            .toCompletableFuture()
+            .join();
     private final Replica replica =
         new Replica(
             new Incarnations(Incarnations.name("n1", recovery.incarnationNumber())), () -> true);

@@ -42,7 +42,10 @@ final class PromisedOutcomes {
                       .hasSize(2));
       case "Restart n0. Its values are lost, because they were only in its memory." ->
           invalid("lost", run -> assertThat(finalReads(run)).noneMatch(read -> holds(read, 0)));
-      case "Partition n1, and then kill it. The values that only n1 held are lost." ->
+      case "Restart n0. It recovers its values from its journal." ->
+          valid(run -> assertServesAroundRestart(run, "n0", "broadcast"));
+      case "Turn the journals off, partition n1, and then kill it. The values that only n1 held"
+              + " are lost." ->
           invalid("lost", PromisedOutcomes::assertOnlyValuesOfN1AreLost);
       case "Partition n3 for two seconds. It never receives the values that it missed, because"
               + " no node retries." ->
@@ -65,7 +68,7 @@ final class PromisedOutcomes {
           valid(PromisedOutcomes::assertTotalsAreReloaded);
       case "Restart n1. No acknowledged add is lost, because the sum is in seq-kv." ->
           valid(run -> assertServesAroundRestart(run, "n1", "add"));
-      case "Give n0 a disk, and restart it. It recovers its logs, and loses no message." ->
+      case "Restart n0. It recovers its logs from its journal, and loses no message." ->
           valid(run -> assertServesAroundRestart(run, "n0", "send"));
       case "Restart n0. It forgets its logs, and assigns the same offsets again." ->
           invalid("inconsistent-offsets", run -> assertServesAroundRestart(run, "n0", "send"));
@@ -79,7 +82,7 @@ final class PromisedOutcomes {
       case "Partition the two nodes. A send succeeds only at the owner of its key, until the"
               + " partition heals." ->
           valid(PromisedOutcomes::assertOnlyOwnersAcceptSends);
-      case "Give n0 a disk, and restart it. It recovers its registers." ->
+      case "Restart n0. It recovers its registers from its journal." ->
           valid(run -> assertThat(readsOfOldWrites(run)).isNotEmpty().noneMatch(JsonNode::isNull));
       case "Restart n0. It forgets its registers, and reads find them empty." ->
           valid(run -> assertThat(readsOfOldWrites(run)).isNotEmpty().allMatch(JsonNode::isNull));

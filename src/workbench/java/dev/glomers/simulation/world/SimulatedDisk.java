@@ -11,7 +11,10 @@ import dev.glomers.simulation.network.ActiveFaults.Hazard;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +53,7 @@ final class SimulatedDisk {
   private record PendingOpen(Consumer<Json> recordConsumer, CompletableFuture<Void> opened) {}
 
   private final SimulatedJournal journal;
+  private final Map<String, Storage> temporaryJournals = new HashMap<>();
   private final ActiveFaults faults;
   private final SplittableRandom random;
   private final Consumer<String> crashProcess;
@@ -110,6 +114,12 @@ final class SimulatedDisk {
       @Override
       public CompletionStage<Void> replace(List<?> records) {
         return write(WriteMode.REPLACE, records, scheduler);
+      }
+
+      @Override
+      public Optional<Storage> temporaryJournal(String engine) {
+        return Optional.of(
+            temporaryJournals.computeIfAbsent(engine, unused -> new SimulatedTemporaryJournal()));
       }
     };
   }
