@@ -51,14 +51,14 @@ class GuaranteesReferenceTest {
         };
     return switch (guarantee.persistence()) {
       case NONE -> "at " + nodes;
-      case JOURNAL -> "on disk at " + nodes;
+      case JOURNAL -> "in the journal of " + nodes;
       case STORE_LATER -> "at " + nodes + ", which stores it later";
       case STORE -> "in the store, and at " + nodes;
     };
   }
 
   private static String survival(Guarantee guarantee, Failure failure) {
-    if (failure.losesJournals() && guarantee.persistence() != Guarantee.Persistence.JOURNAL) {
+    if (failure.losesJournals() && !guarantee.usesJournal()) {
       return "no journal";
     }
     return switch (guarantee.survives(failure)) {

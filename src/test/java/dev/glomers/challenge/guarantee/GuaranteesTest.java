@@ -3,6 +3,9 @@ package dev.glomers.challenge.guarantee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.gossip.GossipConfig.Acknowledge;
+import dev.glomers.gossip.GossipConfig.Topology;
+import dev.glomers.runtime.Durability;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,12 +46,15 @@ class GuaranteesTest {
               settings.acknowledge(),
               settings.topology()));
     }
-    assertThat(combinations).hasSize(200);
+    assertThat(combinations).hasSize(250);
   }
 
   /** In this seed, a node crashes after it has read a peer's commit that its full disk lacks. */
   @Test
   void readOfAPeersCommitWaitsForTheJournal() {
-    assertThat(ScenarioCheck.violationsOf(Scenario.draw(15967))).isEmpty();
+    Scenario scenario =
+        Scenario.draw(
+            15967, GossipChallenge.TXN, Durability.DISK, Acknowledge.RECEIVED, Topology.MESH);
+    assertThat(ScenarioCheck.violationsOf(scenario)).isEmpty();
   }
 }

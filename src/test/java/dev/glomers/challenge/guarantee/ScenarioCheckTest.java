@@ -14,12 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScenarioCheckTest {
   @ParameterizedTest
   @CsvSource({
-    "BROADCAST, DISK,   STORED,     MEMORY, STORED,    reply-before-persistence",
-    "COUNTER,   SEQ_KV, STORED,     SEQ_KV, RECEIVED,  reply-before-persistence",
-    "KAFKA,     LIN_KV, RECEIVED,   MEMORY, RECEIVED,  never-stored",
-    "G_SET,     MEMORY, REPLICATED, MEMORY, STORED,    reply-before-replication",
-    "KAFKA,     DISK,   REACHABLE,  DISK,   STORED,    reply-before-replication",
-    "TXN,       MEMORY, ALL,        MEMORY, REACHABLE, reply-before-replication"
+    "BROADCAST, DISK,      STORED,     MEMORY,    STORED,    reply-before-persistence",
+    "TXN,       TEMPORARY, RECEIVED,   MEMORY,    RECEIVED,  reply-before-persistence",
+    "COUNTER,   SEQ_KV,    STORED,     SEQ_KV,    RECEIVED,  reply-before-persistence",
+    "KAFKA,     LIN_KV,    RECEIVED,   MEMORY,    RECEIVED,  never-stored",
+    "G_SET,     MEMORY,    REPLICATED, MEMORY,    STORED,    reply-before-replication",
+    "G_SET,     TEMPORARY, REPLICATED, TEMPORARY, STORED,    reply-before-replication",
+    "KAFKA,     DISK,      REACHABLE,  DISK,      STORED,    reply-before-replication",
+    "TXN,       MEMORY,    ALL,        MEMORY,    REACHABLE, reply-before-replication"
   })
   void reportsWeakerSettings(
       GossipChallenge challenge,
