@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plants a bug for each property in a broadcast node that is supposed to have a journal. */
 class OracleTest {
@@ -47,9 +49,11 @@ class OracleTest {
     assertThat(kindOfBreach(Bug.DROPS_VALUES, 1, Action.WRITE)).startsWith("SAFETY");
   }
 
-  @Test
-  void findsANodeThatIgnoresItsJournal() {
-    assertThat(kindOfBreach(Bug.NONE, 1, Action.WRITE, Action.RESTART)).startsWith("MONOTONICITY");
+  @ParameterizedTest
+  @EnumSource(names = {"TEMPORARY", "DISK"})
+  void findsANodeThatIgnoresItsJournal(Durability durability) {
+    assertThat(kindOfBreach(durability, Bug.NONE, 1, Action.WRITE, Action.RESTART))
+        .startsWith("MONOTONICITY");
   }
 
   @Test
@@ -63,11 +67,15 @@ class OracleTest {
   }
 
   private static String kindOfBreach(Bug bug, int nodeCount, Action... actions) {
+    return kindOfBreach(Durability.DISK, bug, nodeCount, actions);
+  }
+
+  private static String kindOfBreach(
+      Durability durability, Bug bug, int nodeCount, Action... actions) {
     List<Step> steps =
         Stream.of(actions).map(action -> new Step(action, 0, Step.MIN_SETTLING_PAUSE)).toList();
     Duration delay = Duration.ofMillis(10);
-    Script script =
-        new Script(1, new Planted(bug), Durability.DISK, nodeCount, delay, delay, steps);
+    Script script = new Script(1, new Planted(bug), durability, nodeCount, delay, delay, steps);
     return Operator.run(script).map(Breach::kind).orElse("");
   }
 
