@@ -33,12 +33,12 @@ class ConsensusGuaranteesTest {
   private final List<TestReply> adds = new ArrayList<>();
 
   private record Settings(
-      int nodes, boolean onDisk, int intervalMillis, int shortMillis, int snapshotBytes) {
+      int nodes, String durability, int intervalMillis, int shortMillis, int snapshotBytes) {
     static Settings draw(int seed, int... intervals) {
       SplittableRandom random = new SplittableRandom(seed);
       return new Settings(
           pick(random, 2, 3, 3, 4, 5),
-          random.nextInt(4) > 0,
+          List.of("memory", "temporary", "disk", "disk").get(random.nextInt(4)),
           pick(random, intervals),
           pick(random, intervals),
           pick(random, 0, 20, 16_384));
@@ -52,7 +52,7 @@ class ConsensusGuaranteesTest {
       return Configs.consensus(
           Map.of(
               "durability",
-              onDisk ? "disk" : "memory",
+              durability,
               "interval",
               intervalMillis + "ms",
               "short-interval",
@@ -110,7 +110,7 @@ class ConsensusGuaranteesTest {
       int action = random.nextInt(25);
       if (action < 2) {
         cluster.cut(node, (node + 1 + random.nextInt(settings.nodes() - 1)) % settings.nodes());
-      } else if (action == 2 && settings.onDisk()) {
+      } else if (action == 2 && !settings.durability().equals("memory")) {
         cluster.node(node).restart();
       } else {
         adds.add(cluster.request(node, new RaftCounter.Add(1)));
@@ -165,7 +165,7 @@ class ConsensusGuaranteesTest {
 
   @Test
   void backlogsTravelInBoundedMessagesInBothDirections() {
-    Settings settings = new Settings(3, false, 200, 200, Integer.MAX_VALUE);
+    Settings settings = new Settings(3, "memory", 200, 200, Integer.MAX_VALUE);
     TestCluster<LinKv> cluster = new TestCluster<>(3, settings.consensus().andThen(LinKv::new));
     cluster.run(Duration.ofSeconds(1));
     String value = "x".repeat(MessageLimits.MAX_BATCH_BYTES / 3);

@@ -38,16 +38,17 @@ class ConsensusSimulationTest {
       delimiter = '|',
       textBlock =
           """
-          3 | memory | 200ms | 0   |
-          3 | disk   | 200ms | 0   |
-          3 | memory | 0ms   | 0   | partition
-          3 | memory | 200ms | 0   | partition,loss,duplication,reordering,pause,clock,latency
-          3 | disk   | 200ms | 0   | kill
-          3 | disk   | 200ms | 20  | kill,partition,loss,slow-disk,failing-sync,full-disk
-          3 | disk   | 25ms  | 0   | kill,one-way,loss,reordering,pause,slow-disk
-          5 | disk   | 200ms | 0   | kill,partition,one-way,loss,pause,clock
-          5 | disk   | 0ms   | 20  | kill,partition,reordering,duplication,slow-disk
-          5 | memory | 200ms | 100 | partition,pause
+          3 | memory    | 200ms | 0   |
+          3 | disk      | 200ms | 0   |
+          3 | memory    | 0ms   | 0   | partition
+          3 | memory    | 200ms | 0   | partition,loss,duplication,reordering,pause,clock,latency
+          3 | disk      | 200ms | 0   | kill
+          3 | disk      | 200ms | 20  | kill,partition,loss,slow-disk,failing-sync,full-disk
+          3 | disk      | 25ms  | 0   | kill,one-way,loss,reordering,pause,slow-disk
+          3 | temporary | 25ms  | 20  | kill,partition,loss,reordering,pause
+          5 | disk      | 200ms | 0   | kill,partition,one-way,loss,pause,clock
+          5 | disk      | 0ms   | 20  | kill,partition,reordering,duplication,slow-disk
+          5 | memory    | 200ms | 100 | partition,pause
           """)
   void replicatedCounterStaysCorrectUnderFaults(
       int nodes, String durability, String interval, int latencyMillis, String faults) {
