@@ -81,7 +81,7 @@ class BacklogTest {
   @MethodSource("seeds")
   void backlogsArriveInOneStepDespiteLossReorderingAndARestart(int seed) {
     TestCluster<CountingNode> cluster =
-        start(3, seed, Map.of("topology", seed % 2 == 0 ? "star" : "mesh"));
+        start(3, seed, Map.of("durability", "memory", "topology", seed % 2 == 0 ? "star" : "mesh"));
     cluster.disturb(Duration.ofMillis(200), 0.2, 0.2);
     int restarting = seed % 3;
     cluster.node((restarting + 1) % 3).challenge().addBacklog();

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.GossipConfig.Topology;
+import dev.glomers.gossip.GroundTruth.Mode;
 import java.time.Duration;
+import java.util.Map;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -39,6 +41,23 @@ class ConvergenceTest {
     assertThat(cluster.nodes())
         .allMatch(node -> node.pendingAcks() == 0 || acknowledge == Acknowledge.REACHABLE);
     cluster.assertQuiescent();
+  }
+
+  @Property(seed = "1", shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+  void temporaryJournalsKeepEveryAcknowledgedItemUnderRandomFaults(
+      @ForAll @IntRange(min = 2, max = 5) int nodes,
+      @ForAll Topology topology,
+      @ForAll Acknowledge acknowledge,
+      @ForAll Mode mode,
+      @ForAll long seed) {
+    Map<String, String> config = GossipCluster.config(topology, 100, acknowledge);
+    config.put("durability", "temporary");
+    GossipCluster cluster = GossipCluster.of(nodes, seed, config, mode);
+    cluster.runWithRandomFaults(100);
+    cluster.run(SETTLE_TIME);
+    cluster.assertConverged();
+    cluster.assertNoAcknowledgedItemIsLost();
+    cluster.assertFallsSilent();
   }
 
   /** In this sample, a leaf is left with a former follower that it suspects. */

@@ -58,6 +58,7 @@ class GossipTest {
   @ParameterizedTest
   @CsvSource({
     "memory, all, false",
+    "temporary, received, true",
     "disk, received, true",
     "seq-kv, received, false",
     "seq-kv, stored, true",

@@ -10,9 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Searches random {@link IdleScenario}s for a cluster that does not converge or does not fall
- * silent. To choose the seeds, run {@code ./mvnw test -Plong -Dtest=IdleSearchTest
- * -Didle.seeds=1..200000}.
+ * Searches random {@link IdleScenario}s for a cluster that does not converge, loses a persisted
+ * item or does not fall silent. To choose the seeds, run {@code ./mvnw test -Plong
+ * -Dtest=IdleSearchTest -Didle.seeds=1..200000}.
  */
 class IdleSearchTest {
   @Test
@@ -35,6 +35,9 @@ class IdleSearchTest {
     GossipCluster cluster = scenario.run();
     cluster.run(Duration.ofMinutes(1));
     cluster.assertConverged();
+    if (scenario.keepsAcknowledgedItems()) {
+      cluster.assertNoAcknowledgedItemIsLost();
+    }
     assertThat(cluster.nodes()).allMatch(node -> node.pendingAcks() == 0, "has answered every add");
     if (scenario.mode() == Mode.TRACK_STABILITY) {
       assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable, "knows all items to be stable");

@@ -6,7 +6,9 @@ import dev.glomers.gossip.GossipConfig.Topology;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.protocol.Message;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +22,10 @@ class MessageCostTest {
   private static final int INTERVALS = 50;
 
   private static GossipCluster cluster(int nodes, Topology topology, int latencyMs) {
-    GossipCluster cluster = GossipCluster.of(nodes, 1, GossipCluster.config(topology, 100));
+    Map<String, String> config = new HashMap<>(GossipCluster.config(topology, 100));
+    // The official tests measure the cost of the default durability.
+    config.put("durability", "temporary");
+    GossipCluster cluster = GossipCluster.of(nodes, 1, config);
     cluster.delay(Duration.ofMillis(latencyMs));
     return cluster;
   }

@@ -33,7 +33,7 @@ class OversizedItemsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"memory", "disk", "lin-kv"})
+  @ValueSource(strings = {"memory", "temporary", "disk", "lin-kv"})
   void deepestItemSurvivesARestartAndADeeperItemIsRefused(String durability) {
     TestCluster<Broadcast> cluster =
         new TestCluster<>(

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests what nodes with a disk or a key-value store recover after a crash. */
+/** Tests what nodes with a journal or a key-value store recover after a crash. */
 class RestartTest {
   private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
@@ -21,6 +21,8 @@ class RestartTest {
 
   @ParameterizedTest
   @CsvSource({
+    "STAR, TEMPORARY, RECEIVED",
+    "MESH, TEMPORARY, ALL",
     "STAR, DISK, RECEIVED",
     "MESH, DISK, RECEIVED",
     "MESH, DISK, ALL",

@@ -129,10 +129,12 @@ abstract class ScriptedPeers {
 
   Replication startNode(
       Topology topology, Acknowledge acknowledge, Function<Replication, Items> createItems) {
+    Map<String, String> properties = GossipCluster.config(topology, 100, acknowledge);
+    properties.put("durability", "memory");
     return new Replication(
         bus,
         time,
-        Configs.withOverrides(GossipConfig.class, GossipCluster.config(topology, 100, acknowledge)),
+        Configs.withOverrides(GossipConfig.class, properties),
         persistBeforeSending,
         cluster,
         new Incarnations("n1.1"),

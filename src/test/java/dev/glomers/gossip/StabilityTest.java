@@ -70,7 +70,8 @@ class StabilityTest {
     cluster.add(0);
     cluster.run(SETTLE_TIME);
     cluster.heal();
-    while (cluster.gossip(0).stableLength("n0.0") == 0) {
+    for (int ms = 0; cluster.gossip(0).stableLength("n0.0") == 0; ms++) {
+      assertThat(ms).isLessThan(10_000);
       cluster.run(Duration.ofMillis(1));
     }
     assertThat(cluster.gossip(0).holds(peersItem)).isTrue();
