@@ -26,11 +26,13 @@ run "-XX:DumpLoadedClassList=$list.command" dev.glomers.Main simulate 3d-broadca
 # Our own training run. Quarkus's run only starts and stops: with its archive init_ok takes 1.24
 # times the CPU time on 17 and 1.32 times on 25, and without any archive 2.0 and 2.6 times. We train
 # the part of which 25 nodes start at once, and must be fast from the first message. Pauses between
-# the lines let its timers run too.
+# the lines let its timers run too. Its journal stays out of the system's temporary directory.
+mkdir -p "$list.tmp"
 while read -r line; do
   echo "$line"
   sleep 0.5
-done <"$launcher/training.jsonl" | run "-XX:DumpLoadedClassList=$list.node" dev.glomers.Main node 3d-broadcast
+done <"$launcher/training.jsonl" |
+  run "-Djava.io.tmpdir=$list.tmp" "-XX:DumpLoadedClassList=$list.node" dev.glomers.Main node 3d-broadcast
 wait # Whatever its verdict: a broadcast with a bug must be built too
 # Each list numbers its classes
 sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen[$0]++' >"$list"
@@ -38,7 +40,7 @@ sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen
 # A complete archive starts faster than a layer over the JDK's own, and is smaller. Linked classes
 # are for JDK 25; 17 ignores the option.
 run -Xshare:dump "-XX:SharedClassListFile=$list" "-XX:SharedArchiveFile=$app/glomers.jsa" -XX:+AOTClassLinking
-rm "$list" "$list.node" "$list.command"
+rm -r "$list" "$list.node" "$list.command" "$list.tmp"
 
 # JDK 17 silently leaves out the classes of a jar whose path has a space or an accent, so only a
 # start can show whether the archive serves them.

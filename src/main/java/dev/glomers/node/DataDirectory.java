@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.glomers.node.NodeStart.Reason;
+import dev.glomers.protocol.Json;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -39,7 +40,7 @@ final class DataDirectory {
   private final Map<NodeFiles, FileChannel> locks = new ConcurrentHashMap<>();
 
   /** Why this process was started, or null until it has received {@code init}. */
-  private @Nullable Reason startReason;
+  private volatile @Nullable Reason startReason;
 
   /** Creates an object that touches no file until a test begins or a journal is opened. */
   DataDirectory(
@@ -63,38 +64,27 @@ final class DataDirectory {
       return;
     }
     startReason = start.reason();
+    if (startReason != Reason.NEW_TEST) {
+      return;
+    }
     try {
-      if (startReason == Reason.NEW_TEST) {
-        deleteEarlierJournals(start.nodeId(), disk);
+      Optional<Path> directory = configured.isPresent() ? configured : temporaryDirectories.find();
+      if (directory.isPresent() && Files.isDirectory(directory.get())) {
+        deleteJournals(directory.get(), start.nodeId(), disk);
       }
     } catch (IOException e) {
       throw new StorageException("cannot delete the journal of an earlier test: " + e);
     }
   }
 
-  private void deleteEarlierJournals(String node, Disk disk) throws IOException {
-    Path directory =
-        (configured.isPresent() ? configured : temporaryDirectories.find()).orElse(null);
-    if (directory == null || !Files.isDirectory(directory)) {
-      return;
-    }
-    for (NodeFiles files : NodeFiles.findTemporary(directory, node, challenge)) {
-      delete(files, disk);
-    }
-    // A synced journal in the user's own directory outlives every test.
-    NodeFiles synced = NodeFiles.synced(directory, node);
-    if (configured.isEmpty() && Files.exists(synced.journal())) {
-      delete(synced, disk);
-      log.accept(
-          "deleted the journal %s, because the init message is that of a new Maelstrom test. Set glomers.data-dir to keep journals."
-              .formatted(synced.journal()));
-    }
-  }
-
-  private static void delete(NodeFiles files, Disk disk) throws IOException {
-    FileChannel lock = awaitLock(files, disk);
-    try (lock) {
-      Files.deleteIfExists(files.journal());
+  private void deleteJournals(Path directory, String node, Disk disk) throws IOException {
+    for (NodeFiles files : NodeFiles.list(directory)) {
+      // A synced journal in the user's own directory outlives every test.
+      if (files.isTemporary(node, challenge) || (files.isSynced(node) && configured.isEmpty())) {
+        try (FileChannel lock = awaitLock(files, disk)) {
+          Files.deleteIfExists(files.journal());
+        }
+      }
     }
   }
 
@@ -103,40 +93,33 @@ final class DataDirectory {
     return startReason != null && (startReason != Reason.MANUAL || configured.isPresent());
   }
 
-  /** Locks the node's synced journal, and returns the journal's path. */
-  Path lockSyncedJournal(String node, Disk disk) throws IOException {
-    Path journal = lock(NodeFiles.synced(create(disk), node), disk);
-    if (configured.isEmpty()) {
-      log.accept(
-          Files.exists(journal)
-              ? "recovering from the journal " + journal
-              : describeMissing(journal));
-    }
-    return journal;
-  }
-
-  /** Locks an engine's temporary journal, and returns the journal's path. */
-  Path lockTemporaryJournal(String node, String engine, Disk disk) throws IOException {
-    Path journal = lock(NodeFiles.temporary(create(disk), node, challenge, engine), disk);
-    if (configured.isEmpty() && startReason == Reason.RESTART && !Files.exists(journal)) {
-      log.accept(describeMissing(journal));
-    }
-    return journal;
-  }
-
-  private static String describeMissing(Path journal) {
-    return ("found no journal at %s, so this node starts empty. The directory is named after the"
-            + " node's parent process. If this is a restart, start the node with exec in any"
-            + " wrapper script, or set glomers.data-dir.")
-        .formatted(journal);
-  }
-
-  private Path lock(NodeFiles files, Disk disk) throws IOException {
+  /**
+   * Locks, opens and replays a journal, which is created if necessary.
+   *
+   * @param engine the engine whose temporary journal to open, or null for the synced journal
+   */
+  JournalFile open(String node, @Nullable String engine, Disk disk, Consumer<Json> replay)
+      throws IOException {
+    Path directory =
+        configured.isPresent()
+            ? createDirectories(configured.get(), disk)
+            : temporaryDirectories.getOrCreate();
+    NodeFiles files =
+        engine == null
+            ? NodeFiles.synced(directory, node)
+            : NodeFiles.temporary(directory, node, challenge, engine);
     // A challenge whose start has failed opens its journal again at the next init.
     if (!locks.containsKey(files)) {
       locks.put(files, awaitLock(files, disk));
     }
-    return files.journal();
+    if (configured.isEmpty() && startReason != Reason.NEW_TEST && !Files.exists(files.journal())) {
+      log.accept(
+          ("found no journal at %s, so this node starts empty. The directory is named after the"
+                  + " node's parent process. If this is a restart, start the node with exec in any"
+                  + " wrapper script, or set glomers.data-dir.")
+              .formatted(files.journal()));
+    }
+    return new JournalFile(disk, files.journal(), challenge, replay, log);
   }
 
   private static FileChannel awaitLock(NodeFiles files, Disk disk) throws IOException {
@@ -149,12 +132,6 @@ final class DataDirectory {
       disk.sleepBeforeLockRetry();
     }
     return lockFile;
-  }
-
-  private Path create(Disk disk) throws IOException {
-    return configured.isPresent()
-        ? createDirectories(configured.get(), disk)
-        : temporaryDirectories.getOrCreate();
   }
 
   /** Creates a directory and its missing ancestors durably, and returns the directory. */

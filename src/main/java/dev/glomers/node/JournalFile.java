@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An open journal file, with blocking methods that write records in the {@link JournalFormat}. The
@@ -44,11 +43,7 @@ final class JournalFile {
   /** Collects encoded records, so that many small records need only one system call. */
   private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BUFFER_SIZE);
 
-  private final Consumer<String> log;
   private FileChannel file;
-
-  /** Why the disk refused the last write, or null if it accepted that write. */
-  private @Nullable String lastRefusal;
 
   /** The file offset just after the last record, where the next append begins. */
   private long endOffset;
@@ -59,15 +54,13 @@ final class JournalFile {
    * without a complete header line always counts as damaged.
    *
    * @param log receives a line before every truncation, because damage to a synced last write can
-   *     look like a torn write. It also receives the reason for a refused write, but not again for
-   *     the retries of that write.
+   *     look like a torn write
    * @throws StorageException if {@link JournalReader#replay} rejects the file
    */
   JournalFile(Disk disk, Path path, String challenge, Consumer<Json> replay, Consumer<String> log)
       throws IOException {
     this.disk = disk;
     this.path = path;
-    this.log = log;
     this.headerLine = JournalFormat.headerLine(challenge);
     this.stagingPath = path.resolveSibling(path.getFileName() + ".new");
     Files.deleteIfExists(stagingPath);
@@ -89,9 +82,6 @@ final class JournalFile {
 
   /** Appends records and syncs them. If the append fails, its records are removed from the file. */
   void append(List<?> records) throws IOException {
-    if (records.isEmpty()) {
-      return;
-    }
     long startOffset = endOffset;
     try {
       endOffset = writeRecords(file, startOffset, records);
@@ -109,7 +99,6 @@ final class JournalFile {
       disk.truncate(file, startOffset);
       throw e;
     }
-    lastRefusal = null;
   }
 
   /** Replaces all records atomically and durably. */
@@ -117,7 +106,6 @@ final class JournalFile {
     FileChannel oldFile = file;
     file = installNewFile(records);
     oldFile.close();
-    lastRefusal = null;
   }
 
   /**
@@ -191,12 +179,6 @@ final class JournalFile {
 
   private StorageException refusedWrite(IOException cause) {
     // The message alone may be just a path, as that of an AccessDeniedException is.
-    String reason = "cannot write " + path + ": " + cause;
-    // A failure to create the journal ends the node, which then prints the reason itself.
-    if (file != null && !reason.equals(lastRefusal)) {
-      log.accept(reason);
-    }
-    lastRefusal = reason;
-    return new StorageException.Full(reason);
+    return new StorageException.Full("cannot write " + path + ": " + cause);
   }
 }

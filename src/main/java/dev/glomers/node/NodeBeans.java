@@ -72,10 +72,10 @@ final class NodeBeans {
 
   @Produces
   @Singleton
-  Storage storage(NodeConfig config, DataDirectory directory, RealScheduler scheduler) {
+  Storage storage(DataDirectory directory, RealScheduler scheduler) {
     return new FileStorage(
         directory,
-        config.challenge(),
+        /* engine= */ null,
         new Disk(),
         task -> scheduler.after(Duration.ZERO, task),
         System.err::println);

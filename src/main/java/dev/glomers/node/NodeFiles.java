@@ -3,11 +3,10 @@ package dev.glomers.node;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The paths of one journal and its lock file within a data directory.
@@ -26,24 +25,23 @@ record NodeFiles(Path directory, String name) {
     return new NodeFiles(directory, String.join("@", encode(node), encode(challenge), engine));
   }
 
-  /** Returns the existing temporary journals of a node's challenge. */
-  static List<NodeFiles> findTemporary(Path directory, String node, String challenge)
-      throws IOException {
-    return find(directory, temporary(directory, node, challenge, "").name());
+  /** Returns the journals that exist in a directory. */
+  static List<NodeFiles> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(JOURNAL_EXTENSION))
+          .map(name -> new NodeFiles(directory, name.substring(0, name.lastIndexOf('.'))))
+          .toList();
+    }
   }
 
-  /** Returns the existing journals whose names begin with a prefix. */
-  static List<NodeFiles> find(Path directory, String prefix) throws IOException {
-    List<NodeFiles> found = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-      for (Path file : files) {
-        String name = file.getFileName().toString();
-        if (name.startsWith(prefix) && name.endsWith(JOURNAL_EXTENSION)) {
-          found.add(new NodeFiles(directory, name.substring(0, name.lastIndexOf('.'))));
-        }
-      }
-    }
-    return found;
+  boolean isSynced(String node) {
+    return equals(synced(directory, node));
+  }
+
+  boolean isTemporary(String node, String challenge) {
+    return name.startsWith(temporary(directory, node, challenge, "").name());
   }
 
   /** URL-encodes a text, so that every text yields a valid and distinct name without an "@". */

@@ -52,7 +52,6 @@ final class TemporaryDirectories {
   /** The directory in which the journal directories are created, such as {@code /tmp}. */
   private final Path root;
 
-  /** Supplies the pid of the node's parent process, or -1 if no parent is visible. */
   private final LongSupplier parentPid;
 
   TemporaryDirectories(Path root, LongSupplier parentPid) {
@@ -68,9 +67,10 @@ final class TemporaryDirectories {
     if (root.equals("/tmp") && new File(variable).isDirectory()) {
       root = variable;
     }
+    // A container hides the parent of its first process, so that process stands in for it.
     return new TemporaryDirectories(
         Path.of(root).toAbsolutePath(),
-        () -> ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(-1L));
+        () -> ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(1L));
   }
 
   /** Returns the path of the parent process's directory, or empty if there is no such process. */
@@ -113,6 +113,9 @@ final class TemporaryDirectories {
       if (!isPrivateDirectory(directory)) {
         throw new StorageException(directory + ": not a directory that only this user may access");
       }
+    } catch (IOException e) {
+      throw new StorageException(
+          "cannot create a directory for the journal, so set glomers.data-dir: " + e);
     }
     return directory;
   }
@@ -166,10 +169,10 @@ final class TemporaryDirectories {
     }
   }
 
-  /** The answer false is final, because a process that has exited starts no further node. */
+  /** No node can take a lock after this check, because the parent of all nodes has exited. */
   private static boolean hasLockedJournal(Path directory) throws IOException {
     Disk disk = new Disk();
-    for (NodeFiles files : NodeFiles.find(directory, "")) {
+    for (NodeFiles files : NodeFiles.list(directory)) {
       try (FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE)) {
         if (!disk.tryLock(lockFile)) {
           return true;
@@ -186,8 +189,8 @@ final class TemporaryDirectories {
   private boolean isPrivateDirectory(Path path) throws IOException {
     PosixFileAttributes attributes =
         Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    // The owner of a newly created file reveals which user this process runs as.
-    // A random name would cost each node the slow start of a SecureRandom.
+    // The owner of a newly created file reveals which user this process runs as. Its name is not
+    // random, because that would cost each node the slow start of a SecureRandom.
     String name = "glomers-" + ProcessHandle.current().pid() + "-" + System.nanoTime() + ".tmp";
     Path probe = Files.createFile(root.resolve(name));
     try {
@@ -208,9 +211,6 @@ final class TemporaryDirectories {
    * the wrong directory. On systems without {@code /proc}, such as macOS, Java's value is stable.
    */
   private static Optional<String> startTime(long pid) {
-    if (pid < 0) {
-      return Optional.empty();
-    }
     Path statFile = Path.of("/proc", String.valueOf(pid), "stat");
     try {
       String stat = Files.readString(statFile, StandardCharsets.ISO_8859_1);

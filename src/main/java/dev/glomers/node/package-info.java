@@ -20,8 +20,8 @@
  * messages. The threads exchange batches, so a busy node passes on many messages together, while an
  * idle node passes on each message immediately. The {@link Monitor} has a thread that watches the
  * event loop. The storage thread exists only if the challenge opens the node's synced journal. The
- * event loop writes a {@link TemporaryJournal} itself. {@link JournalFormat} describes the layout
- * of both, and {@link DataDirectory} decides which journals a node finds.
+ * event loop writes a temporary journal itself. {@link JournalFormat} describes the layout of both,
+ * and {@link DataDirectory} decides which journals a node finds.
  *
  * <h2>Startup time</h2>
  *

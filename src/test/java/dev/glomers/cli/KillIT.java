@@ -20,6 +20,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests durability on a real disk: a packaged node is killed with SIGKILL, and after its restart it
@@ -45,8 +47,10 @@ class KillIT {
   /** The highest value written so far. The tests write the values 1, 2, 3 and so on. */
   private int lastValue;
 
+  private String durability = "disk";
+
   /**
-   * Returns the command that starts a node with a journal on disk.
+   * Returns the command that starts a node with a journal of the {@link #durability}.
    *
    * @param wrapper a command that receives the node's launcher as its last argument, if any
    */
@@ -59,10 +63,18 @@ class KillIT {
         .environment()
         .putAll(
             Map.of(
-                "GLOMERS_DURABILITY", "disk",
-                "GLOMERS_DATA_DIR", dataDirectory.toString(),
-                "GLOMERS_KAFKA_MAX_POLL_ENTRIES", "1000000"));
+                "GLOMERS_DURABILITY",
+                durability,
+                "GLOMERS_DATA_DIR",
+                dataDirectory.toString(),
+                "GLOMERS_KAFKA_MAX_POLL_ENTRIES",
+                "1000000"));
     return builder;
+  }
+
+  /** Starts a node as Maelstrom restarts one, so that the node keeps any journal that it finds. */
+  private static NodeProcess start(ProcessBuilder command) throws IOException {
+    return new NodeProcess(command, 900, "c9");
   }
 
   /** A client that remembers a node's acknowledgments, and checks later reads against them. */
@@ -85,7 +97,7 @@ class KillIT {
    */
   private void killAndRestartRepeatedly(String part, Client client) throws IOException {
     for (int round = 0; round < ROUNDS; round++) {
-      try (NodeProcess node = new NodeProcess(node(part))) {
+      try (NodeProcess node = start(node(part))) {
         // This read is sent before the node has even begun to recover from its journal.
         readAndCheck(node, client);
         valuesByRequestId.clear();
@@ -105,7 +117,7 @@ class KillIT {
       }
       assertThat(dataDirectory.resolve("stderr")).isEmptyFile();
     }
-    try (NodeProcess node = new NodeProcess(node(part))) {
+    try (NodeProcess node = start(node(part))) {
       readAndCheck(node, client);
     }
   }
@@ -127,8 +139,10 @@ class KillIT {
 
   private record ReadOk(List<Integer> messages) {}
 
-  @Test
-  void acknowledgedBroadcastsSurviveSigkill() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"temporary", "disk"})
+  void acknowledgedBroadcastsSurviveSigkill(String journal) throws IOException {
+    durability = journal;
     Set<Integer> acknowledged = new HashSet<>();
     killAndRestartRepeatedly(
         "3a-broadcast",
@@ -227,9 +241,11 @@ class KillIT {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"temporary", "disk"})
   @Tag("long")
-  void acknowledgedLogMessagesKeepTheirOffsetsAfterSigkill() throws IOException {
+  void acknowledgedLogMessagesKeepTheirOffsetsAfterSigkill(String journal) throws IOException {
+    durability = journal;
     LogClient client = new LogClient();
     killAndRestartRepeatedly("5a-kafka", client);
     assertThat(client.acknowledgedCount()).isPositive();
@@ -256,6 +272,11 @@ class KillIT {
   private Message startAndCall(long initId, String initClient, String request) throws IOException {
     ProcessBuilder command = node("lin-kv");
     command.environment().remove("GLOMERS_DATA_DIR");
+    return startAndCall(command, initId, initClient, request);
+  }
+
+  private static Message startAndCall(
+      ProcessBuilder command, long initId, String initClient, String request) throws IOException {
     try (NodeProcess node = new NodeProcess(command, initId, initClient)) {
       List<Message> replies = node.call(request);
       return replies.get(replies.size() - 1);
@@ -265,13 +286,46 @@ class KillIT {
   private record ErrorBody(int code) {}
 
   @Test
+  void nodeWithNoSettingKeepsItsWritesUnderTmpdirUntilANewTestBegins() throws IOException {
+    ProcessBuilder command = new ProcessBuilder("target/nodes/3a-broadcast");
+    command.environment().put("TMPDIR", dataDirectory.toString());
+    String read = "\"type\":\"read\"";
+
+    startAndCall(command, 0, "c0", "\"type\":\"broadcast\",\"message\":7");
+
+    assertThat(dataDirectory).isDirectoryRecursivelyContaining("glob:**.journal");
+    assertThat(startAndCall(command, 900, "c9", read).body(ReadOk.class).messages())
+        .containsExactly(7);
+    assertThat(startAndCall(command, 900, "c0", read).body(ReadOk.class).messages()).isEmpty();
+  }
+
+  @Test
   @Tag("long")
-  void fullDiskRejectsSendsButPollsKeepWorkingAndNothingIsLost() throws IOException {
+  void fullTemporaryJournalRefusesNoReadOnlyTransaction() throws IOException {
+    durability = "temporary";
+    try (NodeProcess node = start(node("6a-txn", "bash", "-c", "ulimit -f 4; exec \"$0\""))) {
+      List<Message> replies = new ArrayList<>();
+      for (int key = 0; key < 300; key++) {
+        replies = node.call("\"type\":\"txn\",\"txn\":[[\"w\"," + key + ",7]]");
+      }
+      assertThat(replies).singleElement().asString().contains("error", "cannot write");
+      assertThat(node.call("\"type\":\"txn\",\"txn\":[[\"r\",0,null]]"))
+          .singleElement()
+          .asString()
+          .contains("[\"r\",0,7]");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"temporary", "disk"})
+  @Tag("long")
+  void fullDiskRejectsSendsButPollsKeepWorkingAndNothingIsLost(String journal) throws IOException {
+    durability = journal;
     LogClient client = new LogClient();
     int rejectedSends = 0;
     // The limit of 64 KiB on the size of files stands in for a full disk.
     String[] withFileSizeLimit = {"bash", "-c", "ulimit -f 64; exec \"$0\""};
-    try (NodeProcess node = new NodeProcess(node("5a-kafka", withFileSizeLimit))) {
+    try (NodeProcess node = start(node("5a-kafka", withFileSizeLimit))) {
       while (rejectedSends < 10) {
         sendWrite(node, client);
         for (Message reply : node.call(client.readRequest())) {
@@ -290,8 +344,9 @@ class KillIT {
       node.kill();
     }
     assertThat(client.acknowledgedCount()).isPositive();
-    assertThat(Files.size(dataDirectory.resolve("n0.journal"))).isLessThanOrEqualTo(64 * 1024);
-    try (NodeProcess node = new NodeProcess(node("5a-kafka"))) {
+    String file = journal.equals("disk") ? "n0.journal" : "n0@kafka@gossip.journal";
+    assertThat(Files.size(dataDirectory.resolve(file))).isLessThanOrEqualTo(64 * 1024);
+    try (NodeProcess node = start(node("5a-kafka"))) {
       readAndCheck(node, client);
       sendWrite(node, client);
       node.flush();

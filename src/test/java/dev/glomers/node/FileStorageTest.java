@@ -51,7 +51,7 @@ class FileStorageTest {
     DataDirectory data =
         new DataDirectory(
             Optional.of(path.toString()), "kafka", TemporaryDirectories.ofSystem(), log::add);
-    return new FileStorage(data, "kafka", storageDisk, postedTasks::add, log::add);
+    return new FileStorage(data, /* engine= */ null, storageDisk, postedTasks::add, log::add);
   }
 
   /** Acts as the event loop: runs the tasks that the storage posts until the stage is done. */
@@ -285,18 +285,11 @@ class FileStorageTest {
         .hasMessageContaining("Input/output error");
     disk.syncFails = false;
     CompletionStage<Void> later = storage.append(records(3));
-    assertLockIsReleased();
+    // The failure was the storage thread's last task, so no thread is left to take this write.
+    assertThat(readJournalFile()).isEqualTo(records(1));
     assertThat(postedTasks).isEmpty();
     assertThat(failed).isNotDone();
     assertThat(later).isNotDone();
-  }
-
-  /** Asserts that the journal's lock is free, which shows that the storage thread has stopped. */
-  private void assertLockIsReleased() throws IOException {
-    try (FileChannel lock =
-        FileChannel.open(directory.resolve("n1.lock"), StandardOpenOption.WRITE)) {
-      assertThat(new Disk().tryLock(lock)).isTrue();
-    }
   }
 
   @Test
