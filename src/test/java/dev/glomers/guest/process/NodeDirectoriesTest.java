@@ -33,6 +33,20 @@ class NodeDirectoriesTest {
   }
 
   @Test
+  void relativeDataDirectoryIsInTheWorkingDirectory() throws IOException {
+    Path ofRun = runNodeThatWritesAJournal(NodeDirectories.PRIVATE, "target");
+    assertThat(ofRun).hasParentRaw(Path.of("target").toAbsolutePath());
+  }
+
+  @Test
+  void onlyANodeWithATemporaryJournalCountsAsDurable(@TempDir Path directory) throws IOException {
+    node.environment().put("GLOMERS_DATA_DIR", directory.toString());
+    Files.createFile(directory.resolve("n10@txn@gossip.journal"));
+    assertThat(NodeDirectories.hasTemporaryJournal(node, "n10")).isTrue();
+    assertThat(NodeDirectories.hasTemporaryJournal(node, "n1")).isFalse();
+  }
+
+  @Test
   void filesAreDeletedIfNoDataDirectoryIsExported() throws IOException {
     assertThat(runNodeThatWritesAJournal(NodeDirectories.SHARED, "")).doesNotExist();
   }

@@ -1,6 +1,7 @@
 package dev.glomers.guest.process;
 
 import dev.glomers.support.cleanup.CleanupScope;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -40,6 +41,14 @@ public enum NodeDirectories {
     boolean keepsFiles = this == SHARED && !chosen.isEmpty();
     Path data = keepsFiles ? createNumberedDirectory(parent) : scope.newDirectoryIn(parent);
     node.environment().put(DATA_VARIABLE, data.toString());
+  }
+
+  /** Returns whether a bean has created a journal of the default durability for a node. */
+  static boolean hasTemporaryJournal(ProcessBuilder command, String node) {
+    File directory = new File(command.environment().getOrDefault(DATA_VARIABLE, ""));
+    String[] journals =
+        directory.list((unused, name) -> name.startsWith(node + "@") && name.endsWith(".journal"));
+    return journals != null && journals.length > 0;
   }
 
   private static Path createNumberedDirectory(Path parent) throws IOException {

@@ -66,6 +66,11 @@ final class ProcessNode extends ProgramNode {
   }
 
   @Override
+  protected boolean isDurable() {
+    return NodeDirectories.hasTemporaryJournal(program.command(), id());
+  }
+
+  @Override
   protected void startProgram() {
     Incarnation previous = latest;
     Incarnation next =

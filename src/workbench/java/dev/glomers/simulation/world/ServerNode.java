@@ -123,8 +123,8 @@ public abstract class ServerNode {
     return false;
   }
 
-  /** Returns whether the node uses a disk, so that a kill must lose no acknowledged write. */
-  boolean isDurable() {
+  /** Returns whether the node keeps a journal, so that a kill must lose no acknowledged write. */
+  protected boolean isDurable() {
     return false;
   }
 

@@ -191,7 +191,7 @@ public final class SimulatedNode extends ServerNode {
   }
 
   @Override
-  boolean isDurable() {
+  protected boolean isDurable() {
     return disk != null;
   }
 
