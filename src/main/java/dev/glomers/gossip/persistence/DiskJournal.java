@@ -154,7 +154,10 @@ public final class DiskJournal implements Persister {
 
   @Override
   public void coveragePoints(Invariants always) {
-    always.reaches("a full disk blocks the gossip journal", groupCommit::isFull);
+    // No fault of the simulator affects a temporary journal.
+    if (durability == Durability.DISK) {
+      always.reaches("a full disk blocks the gossip journal", groupCommit::isFull);
+    }
   }
 
   /** Chooses the records of the next write: the new arrivals, or all live arrivals to compact. */
