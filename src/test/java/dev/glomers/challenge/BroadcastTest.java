@@ -66,7 +66,15 @@ class BroadcastTest {
 
     Function<Collaborators, Broadcast> nodeFactory(String acknowledge) {
       return Configs.gossip(
-              Map.of("interval", interval, "topology", name(), "acknowledge", acknowledge))
+              Map.of(
+                  "durability",
+                  "memory",
+                  "interval",
+                  interval,
+                  "topology",
+                  name(),
+                  "acknowledge",
+                  acknowledge))
           .andThen(Broadcast::new);
     }
   }

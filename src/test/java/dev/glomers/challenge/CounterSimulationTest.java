@@ -61,7 +61,9 @@ class CounterSimulationTest {
   })
   void otherSettingsAreValidAndNeedNotWithstandKills(String property, String value) {
     Part part = PART.with(Map.of(property, value));
-    assertThat(part.toleratedFaults()).isEqualTo(Parts.find().get("pn-counter").toleratedFaults());
+    assertThat(part.toleratedFaults())
+        .containsExactlyElementsOf(
+            PART.toleratedFaults().stream().filter(fault -> !fault.equals("kill")).toList());
     assertThat(Simulation.of(part, counterTest(20, "partition")).run(1).anomalies()).isEmpty();
   }
 

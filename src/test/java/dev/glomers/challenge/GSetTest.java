@@ -17,7 +17,8 @@ class GSetTest {
   private record ReadOk(Json value) {}
 
   private static TestCluster<GSet> startCluster(String acknowledge) {
-    Map<String, String> config = Map.of("interval", "500ms", "acknowledge", acknowledge);
+    Map<String, String> config =
+        Map.of("durability", "memory", "interval", "500ms", "acknowledge", acknowledge);
     return new TestCluster<>(3, Configs.gossip(config).andThen(GSet::new));
   }
 

@@ -24,7 +24,8 @@ class PnCounterTest {
   private record ReadOk(BigInteger value) {}
 
   private static TestCluster<Counter> startCluster(String acknowledge) {
-    Map<String, String> config = Map.of("interval", "500ms", "acknowledge", acknowledge);
+    Map<String, String> config =
+        Map.of("durability", "memory", "interval", "500ms", "acknowledge", acknowledge);
     return new TestCluster<>(3, Configs.gossip(config).andThen(Counter::new));
   }
 

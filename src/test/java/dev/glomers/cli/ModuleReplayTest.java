@@ -85,16 +85,17 @@ class ModuleReplayTest extends ModuleFixture {
     byte[] module = Files.readAllBytes(GoNodes.moduleFile());
     String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(module));
     JsonNode saved = read(savedFailure());
-    assertThat(saved.path("format").asInt()).isEqualTo(3);
+    assertThat(saved.path("format").asInt()).isEqualTo(5);
     assertThat(saved.at("/module/sha256").asText()).isEqualTo(hash);
   }
 
   @Test
   @Tag("long")
-  void failureOfAJavaSolutionKeepsTheEarlierFormat() throws IOException {
+  void failureOfAJavaSolutionHasNoModule() throws IOException {
     Path file = directory.resolve("java.json");
-    glomers("simulate 3c --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save", file);
-    assertThat(read(file).path("format").asInt()).isEqualTo(2);
+    glomers(
+        "simulate 3a --solution textbook --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save",
+        file);
     assertThat(read(file).has("module")).isFalse();
   }
 

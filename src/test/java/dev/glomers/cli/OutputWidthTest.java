@@ -59,7 +59,9 @@ class OutputWidthTest {
   void shrunkFailureAndItsReplayFit80Columns() {
     Path file = directory.resolve("a-long-name-".repeat(8));
     outputFits80Columns(
-        "simulate 3c --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save " + file, 1);
+        "simulate 3a --solution textbook --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save "
+            + file,
+        1);
     outputFits80Columns("simulate --replay " + file, 1);
   }
 

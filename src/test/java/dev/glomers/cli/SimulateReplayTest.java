@@ -26,7 +26,8 @@ class SimulateReplayTest {
   void failureIsShrunkAndSavedAndHasTheSameExplanationOnReplay(
       QuarkusMainLauncher launcher, @TempDir Path directory) {
     Path file = directory.resolve("a failure.json");
-    String command = "simulate 3c --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save";
+    String command =
+        "simulate 3a --solution textbook --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save";
     // The file name contains a space, so it must stay one argument.
     String[] arguments =
         Stream.concat(Stream.of(command.split(" ")), Stream.of(file.toString()))

@@ -120,7 +120,11 @@ class StandardStreamsIT extends LauncherFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0", "1 --budget 1h --json, 0", "3a --nemesis kill --nemesis-interval 1, 1"})
+  @CsvSource({
+    "1, 0",
+    "1 --budget 1h --json, 0",
+    "3a --solution textbook --nemesis kill --nemesis-interval 1, 1"
+  })
   @Tag("long")
   void brokenPipeOnStdoutDoesNotChangeTheExitStatus(String arguments, int status) throws Exception {
     Path err = workDirectory.resolve("err");

@@ -46,6 +46,14 @@ class WatchRunTest extends WatchServerFixture {
   }
 
   @Test
+  void addressOfAnEarlierVersionKeepsTheDurabilityMemory() {
+    String restart = NO_FAULTS + interventions("3.5 kill n1", "4 start n1");
+    assertThat(run(restart + "&v=2"))
+        .isEqualTo(run(restart + "&v=5&glomers.durability=memory"))
+        .isNotEqualTo(run(restart + "&v=5"));
+  }
+
+  @Test
   void addressOfVersionOneKeepsItsOldLatencyDistribution() {
     String withLatency = NO_FAULTS + "&latency=50&latency-dist=";
     assertThat(run(withLatency + "exponential"))

@@ -129,7 +129,8 @@ class PropertiesReferenceTest {
       // The default is another property, as in ${glomers.durability:memory}.
       return "; default: the value of `" + value.replaceAll("^\\$\\{|[:}].*", "") + "`";
     }
-    return "; default: `" + value.replace(",", "`, `") + "`";
+    // The Javadoc explains an expression at the end of a list.
+    return "; default: `" + value.replaceFirst(",\\$\\{.*", "").replace(",", "`, `") + "`";
   }
 
   private String comment(Class<?> type, String member) throws IOException {

@@ -6,14 +6,19 @@ import dev.glomers.Suite;
 import dev.glomers.part.DurableParts;
 import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that solutions with a journal on disk lose no acknowledged operation, even if all nodes are
- * killed repeatedly. To run more seeds, use {@code GLOMERS_DURABILITY=disk glomers simulate}.
+ * Tests that solutions with a journal lose no acknowledged operation, even if all nodes are killed
+ * repeatedly. To run more seeds, use {@code GLOMERS_DURABILITY=disk glomers simulate}.
  */
 class DurabilityTest {
   private static final String[] KILLS = {"kill"};
@@ -27,6 +32,33 @@ class DurabilityTest {
     OfficialTest test =
         Tests.of(official.workload(), official.nodeCount(), 20, official.latency(), faults);
     assertThat(Tests.invalidRuns(Simulation.of(test, nodes), Suite.seeds(seeds))).isEmpty();
+  }
+
+  static List<String> parts() {
+    return Parts.find().names();
+  }
+
+  @ParameterizedTest
+  @MethodSource("parts")
+  void everyPartWithstandsMaelstromsFaultsWithNoSetting(String name) {
+    Part part = FixedTuning.part(name);
+    OfficialTest official = part.tests().get(0);
+    OfficialTest test =
+        Tests.of(official.workload(), Math.min(5, official.nodeCount()), 20, 8, official.latency())
+            .but()
+            .nemesis(List.of("kill", "pause", "partition"))
+            .concurrency("2n")
+            .build();
+    assertThat(part.toleratedFaults()).contains("kill");
+    assertThat(Tests.invalidRuns(Simulation.of(part, test), Suite.seeds(30))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"glomers.solution, textbook", "glomers.durability, memory"})
+  void swarmKillsNoNodeThatKeepsItsStateInMemory(String property, String value) {
+    assertThat(FixedTuning.part("3c").with(Map.of(property, value)).toleratedFaults())
+        .contains("partition")
+        .doesNotContain("kill");
   }
 
   @ParameterizedTest

@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SavedFailureTest {
   @TempDir Path directory;
@@ -52,6 +54,15 @@ class SavedFailureTest {
     assertThat(commandOf(read(text + ",\"format\":2}"))).contains("--latency-dist exponential");
   }
 
+  @ParameterizedTest
+  @CsvSource({"3c, 2, true", "3c, 4, true", "3c, 5, false", "4, 2, false", "lin-kv, 2, false"})
+  void failureOfAnEarlierFormatGetsMemoryWhereThatWasTheDefault(
+      String part, int format, boolean getsMemory) throws IOException {
+    String text = "{\"part\":\"%s\",\"seed\":7,\"options\":{},\"format\":%d}";
+    assertThat(read(text.formatted(part, format)).toSpec(null).properties())
+        .isEqualTo(getsMemory ? Map.of("glomers.durability", "memory") : Map.of());
+  }
+
   @Test
   void errorForAnInvalidFileNamesTheFile() {
     assertThatThrownBy(() -> read("{}"))
@@ -63,7 +74,8 @@ class SavedFailureTest {
   void utf16FileWithUnknownAndMissingFieldsIsAccepted() throws IOException {
     String text = "{\"part\": \"1-echo\", \"seed\": 7, \"options\": {}, \"later\": [1]}\r\n\r\n";
     Path file = Files.writeString(directory.resolve("failure.json"), text, StandardCharsets.UTF_16);
-    assertThat(commandOf(SavedFailure.read(file))).isEqualTo("glomers simulate 1-echo --seed 7");
+    assertThat(commandOf(SavedFailure.read(file)))
+        .isEqualTo("glomers simulate 1-echo -Dglomers.durability=memory --seed 7");
     assertThat(SavedFailure.read(file).properties()).isEmpty();
   }
 

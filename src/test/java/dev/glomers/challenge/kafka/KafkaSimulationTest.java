@@ -57,6 +57,7 @@ class KafkaSimulationTest {
     "5b, kill, 2",
     "5b, kill, 3",
     "5b, service-loss, 2",
+    "5c, kill, 3",
     "5c, partition, 2",
     "5c, partition, 5",
     "5c, loss, 3",
@@ -183,7 +184,8 @@ class KafkaSimulationTest {
 
   private static Simulation inMemorySimulation(
       GossipConfig.Acknowledge acknowledge, OfficialTest test) {
-    return Simulation.of(test, nodeFactory(Map.of("acknowledge", acknowledge.toString())));
+    return Simulation.of(
+        test, nodeFactory(Map.of("durability", "memory", "acknowledge", acknowledge.toString())));
   }
 
   private static NodeFactory nodeFactory(Map<String, String> settings) {

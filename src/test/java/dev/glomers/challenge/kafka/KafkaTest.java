@@ -26,7 +26,7 @@ class KafkaTest {
     TestScheduler scheduler = new TestScheduler();
     TestNode node = new TestNode(scheduler);
     node.host(
-        KafkaCluster.nodeFactory(Map.of(), Map.of(property, value))
+        KafkaCluster.nodeFactory(Map.of("durability", "memory"), Map.of(property, value))
             .apply(new Collaborators(node.bus(), scheduler, Configs.NO_STORAGE)));
     node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1']");
     scheduler.advance(Duration.ZERO);

@@ -62,20 +62,20 @@ class LegacyPropertiesTest {
   @CsvSource(
       textBlock =
           """
-          broadcast broadcast.interval=0ms,                      MESH MEMORY RECEIVED 0 0
-          broadcast broadcast.interval=0.5s,                     STAR MEMORY RECEIVED 500 0
-          broadcast broadcast.interval=1s gossip.interval=2s,    STAR MEMORY RECEIVED 2000 0
-          broadcast broadcast.acknowledge=replicated,            STAR MEMORY REPLICATED 0 0
-          broadcast txn.flush-interval=1s service-timeout=1s,    STAR MEMORY RECEIVED 0 0
+          broadcast broadcast.interval=0ms,                      MESH TEMPORARY RECEIVED 0 0
+          broadcast broadcast.interval=0.5s,                     STAR TEMPORARY RECEIVED 500 0
+          broadcast broadcast.interval=1s gossip.interval=2s,    STAR TEMPORARY RECEIVED 2000 0
+          broadcast broadcast.acknowledge=replicated,            STAR TEMPORARY REPLICATED 0 0
+          broadcast txn.flush-interval=1s service-timeout=1s,    STAR TEMPORARY RECEIVED 0 0
           counter,                                               STAR SEQ_KV STORED 1000 0
           counter counter.acknowledge=received,                  STAR SEQ_KV RECEIVED 1000 1000
           counter durability=seq-kv,                             STAR SEQ_KV RECEIVED 0 0
-          counter part.workload=pn-counter,                      STAR MEMORY RECEIVED 0 0
+          counter part.workload=pn-counter,                      STAR TEMPORARY RECEIVED 0 0
           kafka kafka.log=LIN_KV kafka.lin-kv.linger=9ms,        STAR LIN_KV STORED 100 9
           kafka kafka.log=lin-kv kafka.replicated.acks=local,    STAR LIN_KV STORED 100 4
           kafka kafka.log=replicated kafka.replicated.acks=all,  MESH MEMORY ALL 110 0
-          txn,                                                   STAR MEMORY RECEIVED 200 0
-          txn txn.flush-interval=50ms,                           STAR MEMORY RECEIVED 50 0
+          txn,                                                   STAR TEMPORARY RECEIVED 200 0
+          txn txn.flush-interval=50ms,                           STAR TEMPORARY RECEIVED 50 0
           """)
   void deprecatedPropertiesTranslateToEquivalentGossipSettings(String settings, String expected)
       throws IOException {

@@ -15,6 +15,7 @@ import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.installation.BuildVersion;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RecordingTest {
@@ -72,7 +73,8 @@ class RecordingTest {
     // Node n1 crashes while it is partitioned, so the values that only n1 received are lost.
     List<Intervention> faults =
         List.of(Intervention.parse("3 cut n1"), Intervention.parse("6 kill n1"));
-    Run run = runAndRecord(Simulation.of(PART, Tests.of("broadcast")).with(faults));
+    Part inMemory = PART.with(Map.of("glomers.durability", "memory"));
+    Run run = runAndRecord(Simulation.of(inMemory, Tests.of("broadcast")).with(faults));
     List<String> lines = recording.linesFrom(0);
     assertThat(run.anomalies()).isNotEmpty();
     for (Anomaly anomaly : run.anomalies()) {

@@ -14,6 +14,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,7 +95,8 @@ class ResultsEdnTest {
     // Node n1 crashes while it is partitioned, so the values that only n1 received are lost.
     OfficialTest test = Tests.of("broadcast");
     Run run =
-        Simulation.of(Parts.find().get("3c-broadcast"), test)
+        Simulation.of(
+                Parts.find().get("3c-broadcast").with(Map.of("glomers.durability", "memory")), test)
             .with(List.of(Intervention.parse("3 cut n1"), Intervention.parse("6 kill n1")))
             .run(1, counter);
     assertThat(Tests.anomalyKinds(run)).contains("lost");
