@@ -58,8 +58,8 @@ import java.util.concurrent.CompletionStage;
  * <p>Set union is commutative and idempotent, so lost, duplicated and reordered batches do no harm,
  * and all nodes converge once the network heals. The node that receives a value from a client
  * includes the value in its reads from the moment of the acknowledgement. Every other node includes
- * the value on receipt. The property {@code glomers.gossip.acknowledge} decides which crashes an
- * acknowledged value survives.
+ * the value on receipt. By default, a node writes each value to its journal before it replies, so
+ * an acknowledged value survives a kill.
  *
  * <h2>Cost</h2>
  *
@@ -92,7 +92,7 @@ public final class Broadcast implements Challenge {
   @Override
   public void start(Cluster cluster, Handlers on) {
     // The engine registers the handlers for the messages between nodes. The stage completes once
-    // the persisted values are recovered, which is at once if the node persists nothing.
+    // the persisted values are recovered, which is at once with the default durability.
     CompletionStage<ReplicatedSet> ready = gossip.start(cluster, on, ReplicatedSet::new);
     on.request(Topology.class, unused -> new TopologyOk());
     on.request(

@@ -214,8 +214,8 @@ public final class Replication implements Observed {
   /**
    * Returns a stage that completes once a read may show the items that this node holds. The stage
    * is that of {@link #whenAllReplicated}, except that a read never waits for a temporary journal
-   * alone. While the disk is full, a read may therefore show an unacknowledged item that a kill
-   * would lose.
+   * alone. While the disk is full, a read may therefore show items that the journal lacks, and that
+   * this node would forget in a kill.
    */
   public CompletionStage<Void> whenReadable() {
     boolean waitsForNothing =

@@ -176,10 +176,12 @@
  * <h2>Durability</h2>
  *
  * <p>An arrival is <i>durable</i> once the node has saved what it needs to recover that arrival. A
- * journal on disk saves all of a node's arrivals. A key-value store saves the items that each node
- * added itself, with their causes if the application asks for them, and a restarted node reads the
- * saved items of all nodes. A node forwards and acknowledges only durable arrivals, in arrival
- * order. (The exception is a key-value store combined with {@code acknowledge=received}.)
+ * journal saves all of a node's arrivals. By default it is a temporary journal, which is not
+ * synced, so an arrival is durable before the event that brought it has ended. A key-value store
+ * saves the items that each node added itself, with their causes if the application asks for them,
+ * and a restarted node reads the saved items of all nodes. A node forwards and acknowledges only
+ * durable arrivals, in arrival order. (The exception is a key-value store combined with {@code
+ * acknowledge=received}.)
  *
  * <p>If its journal or store is intact, a restarted node therefore holds everything that it sent or
  * acknowledged. Convergence needs only that no two incarnations that peers have seen items from

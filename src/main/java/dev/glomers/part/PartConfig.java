@@ -31,8 +31,8 @@ public interface PartConfig extends NeverDeferred {
   /**
    * The faults that the part's tuned solution tolerates. {@code glomers simulate --swarm} injects a
    * random subset of these faults in each run, even if {@code --solution} selects another solution.
-   * The default includes {@code kill} only for Glomers' own tuned solutions, with the durability
-   * and the acknowledgement level that they ship with.
+   * The default also has {@code kill}, but only for Glomers' own tuned solutions, with the
+   * durability and the acknowledgement level that they ship with.
    */
   @WithDefault(
       "partition,one-way,loss,duplication,reordering,latency,clock,pause,slow-services,service-loss,"
