@@ -37,7 +37,7 @@ final class DataDirectory {
   private final Consumer<String> log;
 
   /** The locks that this process holds until it exits. An unreachable channel would be closed. */
-  private final Map<NodeFiles, FileChannel> locks = new ConcurrentHashMap<>();
+  private final Map<Path, FileChannel> locks = new ConcurrentHashMap<>();
 
   /** Why this process was started, or null until it has received {@code init}. */
   private volatile @Nullable Reason startReason;
@@ -109,8 +109,8 @@ final class DataDirectory {
             ? NodeFiles.synced(directory, node)
             : NodeFiles.temporary(directory, node, challenge, engine);
     // A challenge whose start has failed opens its journal again at the next init.
-    if (!locks.containsKey(files)) {
-      locks.put(files, awaitLock(files, disk));
+    if (!locks.containsKey(files.lockFile())) {
+      locks.put(files.lockFile(), awaitLock(files, disk));
     }
     if (configured.isEmpty() && startReason != Reason.NEW_TEST && !Files.exists(files.journal())) {
       log.accept(

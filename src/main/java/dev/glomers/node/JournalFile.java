@@ -29,6 +29,7 @@ import java.util.function.Consumer;
  */
 final class JournalFile {
   private static final int INITIAL_BUFFER_SIZE = 64 * 1024;
+  private static final int DIRECT_BUFFER_SIZE = 4096;
 
   private final Disk disk;
   private final Path path;
@@ -42,6 +43,12 @@ final class JournalFile {
 
   /** Collects encoded records, so that many small records need only one system call. */
   private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BUFFER_SIZE);
+
+  /**
+   * Passes a small write to the file. The channel would otherwise look up a direct buffer of its
+   * own, which takes half as long as the system call itself.
+   */
+  private final ByteBuffer directBuffer = ByteBuffer.allocateDirect(DIRECT_BUFFER_SIZE);
 
   private FileChannel file;
 
@@ -168,7 +175,9 @@ final class JournalFile {
   /** Writes and empties the buffer, and returns the file offset just after the written bytes. */
   private long flushBuffer(FileChannel target, long offset) throws IOException {
     int byteCount = buffer.position();
-    disk.write(target, buffer.flip(), offset);
+    buffer.flip();
+    boolean isSmall = byteCount <= DIRECT_BUFFER_SIZE;
+    disk.write(target, isSmall ? directBuffer.clear().put(buffer).flip() : buffer, offset);
     buffer.clear();
     return offset + byteCount;
   }

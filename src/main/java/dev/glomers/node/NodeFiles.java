@@ -3,10 +3,11 @@ package dev.glomers.node;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The paths of one journal and its lock file within a data directory.
@@ -27,17 +28,20 @@ record NodeFiles(Path directory, String name) {
 
   /** Returns the journals that exist in a directory. */
   static List<NodeFiles> list(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(JOURNAL_EXTENSION))
-          .map(name -> new NodeFiles(directory, name.substring(0, name.lastIndexOf('.'))))
-          .toList();
+    List<NodeFiles> journals = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path file : files) {
+        String name = file.getFileName().toString();
+        if (name.endsWith(JOURNAL_EXTENSION)) {
+          journals.add(new NodeFiles(directory, name.substring(0, name.lastIndexOf('.'))));
+        }
+      }
     }
+    return journals;
   }
 
   boolean isSynced(String node) {
-    return equals(synced(directory, node));
+    return name.equals(encode(node));
   }
 
   boolean isTemporary(String node, String challenge) {

@@ -48,6 +48,7 @@ public final class DiskJournal implements Persister {
   private final Durability durability;
   private final GroupCommit groupCommit;
   private final Replica replica;
+  private final IntConsumer markDurable;
 
   /** The incarnation of the last start marker that this process has written, if any. */
   private String markedIncarnation = "";
@@ -73,6 +74,7 @@ public final class DiskJournal implements Persister {
     groupCommit = new GroupCommit(storage, scheduler, () -> prepareWrite(onDurable));
     this.size = size;
     this.replica = replica;
+    markDurable = replica::markDurable;
     writtenCount = replica.arrivalCount();
   }
 
@@ -136,7 +138,7 @@ public final class DiskJournal implements Persister {
 
   /** Marks the new arrivals as durable if the temporary journal accepts them. */
   private void writeAtOnce() {
-    GroupCommit.Changes changes = prepareWrite(replica::markDurable);
+    GroupCommit.Changes changes = prepareWrite(markDurable);
     CompletionStage<Void> write =
         changes.replace() ? storage.replace(changes.records()) : storage.append(changes.records());
     if (!write.toCompletableFuture().isCompletedExceptionally()) {
