@@ -27,7 +27,7 @@ class SimulateReplayTest {
       QuarkusMainLauncher launcher, @TempDir Path directory) {
     Path file = directory.resolve("a failure.json");
     String command =
-        "simulate 3a --solution textbook --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save";
+        "simulate 3a --solution textbook --nemesis kill --nemesis-interval 2 --time-limit 10 --rate 5 --seeds 20 --save";
     // The file name contains a space, so it must stay one argument.
     String[] arguments =
         Stream.concat(Stream.of(command.split(" ")), Stream.of(file.toString()))
