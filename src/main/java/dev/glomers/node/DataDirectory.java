@@ -57,7 +57,8 @@ final class DataDirectory {
   /**
    * Records why the node was started, and deletes the journals of an earlier test if a new test
    * begins. The deletion must precede the reply to {@code init}, because Maelstrom may kill the
-   * node right after that reply.
+   * node right after that reply. A journal that another process has locked stays, unless this node
+   * later gets the lock in order to open that journal.
    */
   void onInit(NodeStart start, Disk disk) {
     if (startReason != null) {
@@ -79,13 +80,20 @@ final class DataDirectory {
 
   private void deleteJournals(Path directory, String node, Disk disk) throws IOException {
     for (NodeFiles files : NodeFiles.list(directory)) {
-      // A synced journal in the user's own directory outlives every test.
-      if (files.isTemporary(node, challenge) || (files.isSynced(node) && configured.isEmpty())) {
-        try (FileChannel lock = awaitLock(files, disk)) {
-          Files.deleteIfExists(files.journal());
+      if (isFromEarlierTest(files, node)) {
+        try (FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE)) {
+          if (disk.tryLock(lockFile)) {
+            Files.deleteIfExists(files.journal());
+          }
         }
       }
     }
+  }
+
+  /** A synced journal in the user's own directory outlives every test. */
+  private boolean isFromEarlierTest(NodeFiles files, String node) {
+    return startReason == Reason.NEW_TEST
+        && (files.isTemporary(node, challenge) || (files.isSynced(node) && configured.isEmpty()));
   }
 
   /** Returns false for a node that is started by hand, unless the user has chosen a directory. */
@@ -111,6 +119,9 @@ final class DataDirectory {
     // A challenge whose start has failed opens its journal again at the next init.
     if (!locks.containsKey(files.lockFile())) {
       locks.put(files.lockFile(), awaitLock(files, disk));
+      if (isFromEarlierTest(files, node)) {
+        Files.deleteIfExists(files.journal());
+      }
     }
     if (configured.isEmpty() && startReason != Reason.NEW_TEST && !Files.exists(files.journal())) {
       log.accept(

@@ -90,16 +90,21 @@ class TemporaryJournalTest {
   }
 
   @Test
-  void newTestIsRefusedInsteadOfDeletingAJournalThatIsInUse() throws IOException {
+  void newTestDeletesAJournalThatIsInUseOnlyOnceItGetsTheLock() throws IOException {
     NodeFiles files = NodeFiles.temporary(root, "n1", "kafka", "gossip");
-    Files.createFile(files.journal());
+    new JournalFile(disk, files.journal(), "kafka", replayed::add, log::add).append(List.of(1));
+    DataDirectory directory;
     try (FileChannel lockFile = FileChannel.open(Files.createFile(files.lockFile()), WRITE)) {
       lockFile.lock();
-      assertThatThrownBy(() -> startInDataDirectory(Reason.NEW_TEST))
+      directory = init(Reason.NEW_TEST, Optional.of(root.toString()), root);
+      assertThatThrownBy(() -> directory.open("n1", "gossip", disk, replayed::add))
           .isInstanceOf(StorageException.class)
           .hasMessageContaining("another process");
+      assertThat(files.journal()).exists();
     }
-    assertThat(files.journal()).exists();
+
+    directory.open("n1", "gossip", disk, replayed::add);
+    assertThat(replayed).isEmpty();
   }
 
   @Test
