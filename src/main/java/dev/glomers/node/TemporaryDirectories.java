@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.glomers.runtime.StorageException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -61,16 +60,19 @@ final class TemporaryDirectories {
 
   /** Returns an instance for this process that works in the system's temporary directory. */
   static TemporaryDirectories ofSystem() {
-    String root = System.getProperty("java.io.tmpdir");
-    String variable = System.getenv().getOrDefault("TMPDIR", "");
-    // On Linux, Java's default is /tmp whatever the variable says.
-    if (root.equals("/tmp") && new File(variable).isDirectory()) {
-      root = variable;
-    }
+    Path root =
+        chooseRoot(
+            System.getProperty("java.io.tmpdir"), System.getenv().getOrDefault("TMPDIR", ""));
     // A container hides the parent of its first process, so that process stands in for it.
     return new TemporaryDirectories(
-        Path.of(root).toAbsolutePath(),
-        () -> ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(1L));
+        root, () -> ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(1L));
+  }
+
+  /** On Linux, Java's default is {@code /tmp} whatever the variable {@code TMPDIR} says. */
+  static Path chooseRoot(String ofJava, String variable) {
+    boolean usesVariable =
+        ofJava.equals("/tmp") && !variable.isEmpty() && Files.isDirectory(Path.of(variable));
+    return Path.of(usesVariable ? variable : ofJava).toAbsolutePath();
   }
 
   /** Returns the path of the parent process's directory, or empty if there is no such process. */

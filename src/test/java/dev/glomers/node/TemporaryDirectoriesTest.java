@@ -78,6 +78,14 @@ class TemporaryDirectoriesTest {
   }
 
   @Test
+  void variableReplacesOnlyJavasDefaultAndOnlyIfItNamesADirectory() {
+    assertThat(TemporaryDirectories.chooseRoot("/tmp", root.toString())).isEqualTo(root);
+    assertThat(TemporaryDirectories.chooseRoot("/tmp", "")).hasToString("/tmp");
+    assertThat(TemporaryDirectories.chooseRoot("/tmp", root + "/missing")).hasToString("/tmp");
+    assertThat(TemporaryDirectories.chooseRoot("/chosen", root.toString())).hasToString("/chosen");
+  }
+
+  @Test
   void lookingForTheDirectoryDoesNotCreateIt() throws Exception {
     assertThat(directories.find()).isEmpty();
     assertThat(root).isEmptyDirectory();
