@@ -18,9 +18,8 @@ public interface Items extends Observed {
    * @param position the item's position in the log, counted from 1
    * @param item the item, or {@link Json#NULL} for a dropped item or for the placeholder with which
    *     a restarted node announces itself if {@link #wantStability} is true. A node also adds that
-   *     placeholder at its first start if it cannot rule out an earlier run: with the durability
-   *     {@code memory} or {@code disk}, or if it has to retry its first request to a key-value
-   *     store.
+   *     placeholder at its first start if it cannot rule out an earlier run: without a key-value
+   *     store, or if it has to retry its first request to the store.
    */
   void take(String incarnation, int position, Json item);
 

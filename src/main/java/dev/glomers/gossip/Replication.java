@@ -28,6 +28,7 @@ import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,12 @@ public final class Replication implements Observed {
     stability = new StabilityTracker(config, items, replica, membership);
     clientAcks = new ClientAcks(config, replica, membership, stability);
 
-    applyAll(Encoding.decode(recovery.extents()));
+    List<Arrival> recovered = new ArrayList<>();
+    for (Arrival arrival : Encoding.decode(recovery.extents())) {
+      if (addToReplica(arrival)) {
+        recovered.add(arrival);
+      }
+    }
     boolean mayHaveLostJournal = usesJournal() && recovery.extents().isEmpty();
     hasRecovered = persistBeforeSending && !mayHaveLostJournal;
     if (persistBeforeSending) {
@@ -99,6 +105,8 @@ public final class Replication implements Observed {
     persister =
         recovery.persisterFactory().create(replica, items.wantCausalOrder(), this::onDurable);
     pendingReplies = new PendingReplies(persister);
+    // The application comes after the persister, because it may react to an item with an add.
+    recovered.forEach(this::passToApplication);
     if (replica.arrivalCount() > 0) {
       // A peer gets no batches while a sync request to it is outstanding. These requests therefore
       // prevent this node from resending recovered items that the peers already hold.
@@ -175,8 +183,8 @@ public final class Replication implements Observed {
    * Appends an item to this node's log and replicates it. The item is not passed to this node's own
    * {@link Items#take}.
    *
-   * <p>Call this method only once the stage of {@link Gossip#start} has completed. The engine
-   * accepts no items while it creates the application's state and passes the recovered items to it.
+   * <p>The engine accepts no items while it creates the application's state. Call this method from
+   * the callbacks of {@link Items}, or once the stage of {@link Gossip#start} has completed.
    *
    * @return a stage that completes once the item is replicated as widely as {@link
    *     GossipConfig#acknowledge()} requires
@@ -397,20 +405,27 @@ public final class Replication implements Observed {
   private boolean applyAll(List<Arrival> arrivals) {
     boolean anyWasNew = false;
     for (Arrival arrival : arrivals) {
-      anyWasNew |=
-          arrival instanceof Item item
-              ? applyItem(item)
-              : stability.markStable(arrival.log(), arrival.end());
+      if (addToReplica(arrival)) {
+        passToApplication(arrival);
+        anyWasNew = true;
+      }
     }
     return anyWasNew;
   }
 
-  private boolean applyItem(Item item) {
-    boolean isNew = replica.addIfNew(item);
-    if (isNew) {
+  /** Returns false if the replica holds the arrival already. */
+  private boolean addToReplica(Arrival arrival) {
+    return arrival instanceof Item item
+        ? replica.addIfNew(item)
+        : replica.markStable(arrival.log(), arrival.end());
+  }
+
+  private void passToApplication(Arrival arrival) {
+    if (arrival instanceof Item item) {
       items.take(item.log(), item.end(), item.value());
+    } else {
+      items.stable(arrival.log(), arrival.end());
     }
-    return isNew;
   }
 
   /** Must run whenever this node may have learned more about which items its peers hold. */

@@ -47,7 +47,7 @@ final class StabilityTracker {
    * Marks the first {@code end} items of a log as stable, and notifies the application. Returns
    * false if those items were stable already.
    */
-  boolean markStable(String log, int end) {
+  private boolean markStable(String log, int end) {
     boolean advanced = replica.markStable(log, end);
     if (advanced) {
       items.stable(log, end);

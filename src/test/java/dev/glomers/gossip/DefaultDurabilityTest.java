@@ -87,6 +87,34 @@ class DefaultDurabilityTest {
     }
   }
 
+  /** Answers each positive number from a peer with its negation, as a receipt. */
+  private record Receipts(Replication replication) implements Items {
+    @Override
+    public void take(String incarnation, int position, Json item) {
+      if (item.as(Integer.class) > 0) {
+        replication.add(Json.of(-item.as(Integer.class)));
+      }
+    }
+  }
+
+  @Test
+  void beanThatAddsAnItemForEachItemThatItTakesStartsAgainAfterAKill() {
+    List<CompletionStage<Receipts>> starts = new ArrayList<>();
+    TestCluster<Challenge> cluster =
+        new TestCluster<>(
+            2,
+            Configs.gossip(Map.of())
+                .andThen(
+                    gossip -> (nodes, on) -> starts.add(gossip.start(nodes, on, Receipts::new))));
+    starts.get(0).toCompletableFuture().join().replication().add(Json.of(7));
+    cluster.run(Duration.ofSeconds(1));
+
+    cluster.node(1).restart();
+
+    Replication restarted = starts.get(2).toCompletableFuture().join().replication();
+    assertThat(restarted.length(restarted.incarnation())).isEqualTo(1);
+  }
+
   /** A set that also keeps a sum in Raft, and a list of notes in the node's main journal. */
   static final class ThreeJournalsBean extends SetBean {
     private final Consensus consensus;
