@@ -15,7 +15,7 @@ import java.util.Set;
  * @param nodes the solution object of each node's last incarnation, in the order of the node ids,
  *     for checkers that inspect the nodes' state
  * @param killTimesNanos for each node, the times at which it was killed
- * @param durableNodes the nodes that have a disk, and so must not lose acknowledged data when
+ * @param durableNodes the nodes that keep a journal, and so must not lose acknowledged data when
  *     killed
  */
 public record EndState(
@@ -58,13 +58,13 @@ public record EndState(
 
   /**
    * Returns how many times an operation's node had lost its state when the operation was invoked. A
-   * node without a disk loses its state at every kill, and a node with a disk never does.
+   * node without a journal loses its state at every kill, and a node with a journal never does.
    */
   public int stateLossesBefore(Operation operation) {
     return durableNodes.contains(operation.node()) ? 0 : incarnation(operation);
   }
 
-  /** Returns whether an operation's node has no disk and was killed after the invocation. */
+  /** Returns whether an operation's node has no journal and was killed after the invocation. */
   public boolean lostStateAfter(Operation operation) {
     boolean killedLater = incarnation(operation) < killTimesOfNode(operation).size();
     return killedLater && !durableNodes.contains(operation.node());

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * The division of a history into sessions. A session is the sequence of transactions that one
- * client sends. If the client's node is killed and has no disk, the node forgets the client's
+ * client sends. If the client's node is killed and has no journal, the node forgets the client's
  * earlier transactions, so a new session begins.
  */
 final class Sessions {
