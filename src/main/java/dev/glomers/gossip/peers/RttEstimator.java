@@ -104,9 +104,13 @@ public final class RttEstimator {
     return estimate().smoothedRtt().isPresent();
   }
 
-  /** Returns the time within which most replies arrive. After that time, a request is retried. */
+  /**
+   * Returns the time within which most replies arrive. After that time, a request is retried. The
+   * result is capped, because a message that has waited for a paused node is a very slow sample,
+   * and a node sends the peer no batch until its request has a reply.
+   */
   Duration retryTimeout() {
-    return retryTimeout == null ? timeout() : retryTimeout;
+    return retryTimeout == null ? timeout() : min(retryTimeout, MAX_UNMEASURED_TIMEOUT);
   }
 
   /**

@@ -31,6 +31,12 @@ class RttEstimatorTest {
   }
 
   @Test
+  void sampleThatHasWaitedForAPausedNodeDelaysARetryByAtMostFourSeconds() {
+    rtt.addSample(ms(10_000));
+    assertThat(rtt.retryTimeout()).isEqualTo(ms(4000));
+  }
+
+  @Test
   void backoffDoublesTimeoutAndNextSampleRestoresIt() {
     rtt.addSample(ms(10));
     Duration before = rtt.timeout();
