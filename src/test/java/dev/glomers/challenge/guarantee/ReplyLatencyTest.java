@@ -33,12 +33,13 @@ class ReplyLatencyTest {
   void weakerLevelIsNotSlowerThanStrongerLevel(long seed) {
     Scenario scenario = Scenario.draw(seed);
     int nodeCount = scenario.test().nodeCount();
+    // With a tiny block, a Kafka node warns that its sends wait for lin-kv at the weakest level.
+    Settings settings = scenario.settings().withOffsetBlock(512);
     Duration weakerLatency = Duration.ZERO;
     for (Acknowledge level : Acknowledge.values()) {
       TestCluster<Challenge> cluster =
           new TestCluster<>(
-              nodeCount,
-              node -> scenario.challenge().create(node, scenario.settings().with(level)));
+              nodeCount, node -> scenario.challenge().create(node, settings.with(level)));
       cluster.delay(Duration.ofMillis(scenario.test().latency()));
       cluster.run(SETTLING_TIME);
       Duration latency = measure(cluster, (int) (seed % nodeCount), scenario.challenge().write(1));
