@@ -93,9 +93,7 @@ class ModuleReplayTest extends ModuleFixture {
   @Tag("long")
   void failureOfAJavaSolutionHasNoModule() throws IOException {
     Path file = directory.resolve("java.json");
-    glomers(
-        "simulate 3a --solution textbook --nemesis kill --nemesis-interval 2 --time-limit 10 --rate 5 --seeds 20 --save",
-        file);
+    glomers("simulate 3c --recovery 0 --time-limit 10 --rate 5 --seeds 20 --save", file);
     assertThat(read(file).has("module")).isFalse();
   }
 

@@ -59,9 +59,7 @@ class OutputWidthTest {
   void shrunkFailureAndItsReplayFit80Columns() {
     Path file = directory.resolve("a-long-name-".repeat(8));
     outputFits80Columns(
-        "simulate 3a --solution textbook --nemesis kill --nemesis-interval 2 --time-limit 10 --rate 5 --seeds 20 --save "
-            + file,
-        1);
+        "simulate 3c --recovery 0 --time-limit 10 --rate 5 --seeds 20 --save " + file, 1);
     outputFits80Columns("simulate --replay " + file, 1);
   }
 

@@ -26,8 +26,7 @@ class SimulateReplayTest {
   void failureIsShrunkAndSavedAndHasTheSameExplanationOnReplay(
       QuarkusMainLauncher launcher, @TempDir Path directory) {
     Path file = directory.resolve("a failure.json");
-    String command =
-        "simulate 3a --solution textbook --nemesis kill --nemesis-interval 2 --time-limit 10 --rate 5 --seeds 20 --save";
+    String command = "simulate 3c --recovery 0 --time-limit 10 --rate 5 --seeds 20 --save";
     // The file name contains a space, so it must stay one argument.
     String[] arguments =
         Stream.concat(Stream.of(command.split(" ")), Stream.of(file.toString()))
@@ -35,19 +34,19 @@ class SimulateReplayTest {
     LaunchResult original = launcher.launch(arguments);
     assertThat(original.exitCode()).isEqualTo(1);
     assertThat(unwrapped(original.getOutput()))
-        .contains("2 operations and 1 fault", "n0 is killed")
+        .contains("2 operations and 1 fault", "partition: one node alone")
         .contains("glomers simulate --replay '%s'".formatted(file))
         .contains("glomers watch --replay '%s'".formatted(file));
     LaunchResult replayed = launcher.launch("simulate", "--replay", directory + "//a failure.json");
     assertThat(replayed.exitCode()).isEqualTo(1);
-    assertThat(replayed.getOutput()).contains("lost: ").doesNotContain("shrunk");
+    assertThat(replayed.getOutput()).contains("missing: ").doesNotContain("shrunk");
     assertThat(explanation(replayed)).isNotEmpty().isEqualTo(explanation(original));
   }
 
   /** Returns the lines from the anomaly to the commands that repeat it. */
   private static List<String> explanation(LaunchResult result) {
     return result.getOutputStream().stream()
-        .dropWhile(line -> !line.startsWith("lost: "))
+        .dropWhile(line -> !line.startsWith("missing: "))
         .takeWhile(line -> !line.contains("to reproduce:"))
         .toList();
   }
