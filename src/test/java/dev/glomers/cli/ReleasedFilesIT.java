@@ -93,7 +93,9 @@ class ReleasedFilesIT {
   void watchAcceptsAnAddress(Path file) throws IOException {
     String address = Files.readString(file).strip();
     BufferedReader out = start(Map.of(), "watch", address).inputReader(UTF_8);
-    assertThat(out.lines().filter(line -> line.contains("#")).findFirst().orElseThrow())
+    String url = out.lines().filter(line -> line.contains("#")).findFirst().orElseThrow();
+    // The migration adds the former default durability.
+    assertThat(url.replace("&glomers.durability=memory", ""))
         .contains(address.substring(address.indexOf('#')));
   }
 
