@@ -93,6 +93,7 @@ final class Execution {
   /** The reason why the run is ending early, or null if it is not. */
   private @Nullable EarlyEnd earlyEnd;
 
+  private long mainPhaseLimitNanos = Long.MAX_VALUE;
   private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
 
   /** A certain violation, and the time at which the watcher found it. */
@@ -151,6 +152,10 @@ final class Execution {
   /** Makes the clients start no more operations once the final ones have taken this long. */
   void limitFinalOperations(long limitNanos) {
     finalOperationsLimitNanos = OptionalLong.of(limitNanos);
+  }
+
+  void limitMainPhase(long limitNanos) {
+    mainPhaseLimitNanos = limitNanos;
   }
 
   void limitEventsPerSecond(long limit) {
@@ -256,7 +261,7 @@ final class Execution {
   }
 
   private void runMainPhase() {
-    long timeLimitNanos = test.timeLimit() * NANOS_PER_SECOND;
+    long timeLimitNanos = Math.min(test.timeLimit() * NANOS_PER_SECOND, mainPhaseLimitNanos);
     world.trace().phase(clock.nowNanos(), Trace.MAIN_PHASE);
     int maxStallMillis = test.find(TestOption.STALLS).orElse(0);
     world.network().stallSenders(maxStallMillis, clock.nowNanos() + timeLimitNanos);

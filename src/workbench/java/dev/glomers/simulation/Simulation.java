@@ -67,6 +67,8 @@ public final class Simulation {
   private OptionalLong stopTimeNanos = OptionalLong.empty();
 
   /** How long the final operations may take before the clients start no more. */
+  private long mainPhaseLimitNanos = Long.MAX_VALUE;
+
   private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
 
   private OptionalLong maxEventsPerSecond = OptionalLong.empty();
@@ -214,6 +216,11 @@ public final class Simulation {
     return modifiedCopy(copy -> copy.stopTimeNanos = OptionalLong.of(timeNanos));
   }
 
+  /** Returns a copy whose main phase is cut short, even to less than a second. */
+  public Simulation limitingMainPhase(Duration limit) {
+    return modifiedCopy(copy -> copy.mainPhaseLimitNanos = limit.toNanos());
+  }
+
   /**
    * Returns a copy whose clients give up their final operations after a time. A correct node that
    * is slow may then have anomalies.
@@ -333,6 +340,7 @@ public final class Simulation {
     Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
     // Events with equal times run in the order of scheduling, so the stop has to come first.
     stopTimeNanos.ifPresent(execution::stopAfter);
+    execution.limitMainPhase(mainPhaseLimitNanos);
     finalOperationsLimitNanos.ifPresent(execution::limitFinalOperations);
     maxEventsPerSecond.ifPresent(execution::limitEventsPerSecond);
     if (provokesWeaknesses) {
@@ -384,6 +392,7 @@ public final class Simulation {
     copy.interventions = interventions;
     copy.director = director;
     copy.stopTimeNanos = stopTimeNanos;
+    copy.mainPhaseLimitNanos = mainPhaseLimitNanos;
     copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
     copy.maxEventsPerSecond = maxEventsPerSecond;
     copy.provokesWeaknesses = provokesWeaknesses;
