@@ -27,13 +27,19 @@ final class JvmSources {
   private static final Pattern WORD = Pattern.compile("\\w+");
 
   private final Map<Path, String> texts = new LinkedHashMap<>();
+  private final Map<String, List<Path>> filesByName = new HashMap<>();
 
   JvmSources(List<Path> files) {
     for (Path file : files) {
       if (SOURCE_FILE.matcher(file.toString()).matches()) {
-        texts.put(file, FileSnapshot.readStart(file));
+        String text = FileSnapshot.readStart(file);
+        texts.put(file, text);
+        for (MatchResult name : DECLARATION.matcher(text).results().toList()) {
+          filesByName.computeIfAbsent(name.group(1), unused -> new ArrayList<>()).add(file);
+        }
       }
     }
+    filesByName.remove("main");
   }
 
   /** Returns the files that have a {@code main} method, and that Maven or Gradle can build. */
@@ -49,18 +55,6 @@ final class JvmSources {
 
   /** Returns a program's file, and the files whose declarations it mentions, also indirectly. */
   List<Path> filesUsedBy(Path program) {
-    Map<String, List<Path>> filesByName = new HashMap<>();
-    texts.forEach(
-        (file, text) ->
-            DECLARATION
-                .matcher(text)
-                .results()
-                .forEach(
-                    name ->
-                        filesByName
-                            .computeIfAbsent(name.group(1), unused -> new ArrayList<>())
-                            .add(file)));
-    filesByName.remove("main");
     List<Path> used = new ArrayList<>(List.of(program));
     for (int i = 0; i < used.size(); i++) {
       for (MatchResult word :
