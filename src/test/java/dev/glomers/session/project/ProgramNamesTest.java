@@ -29,6 +29,10 @@ class ProgramNamesTest {
     "solutions/05, 5",
     "task-2-go, 2",
     "src/main/java/GCounterServer.java, 4",
+    "unique-ids/way-1a, 2",
+    "4-pn-counter, ''",
+    "txn_list_append.py, ''",
+    "kafka-lin-kv, 5",
     "step1, ''",
     "3rd-party/v2, ''"
   })

@@ -46,8 +46,19 @@ class ProjectTest {
   }
 
   private Project open() throws IOException {
-    return new Project(
-        root, "1", (program, open) -> Optional.of(Discovery.Probe.NOTHING), notice -> {});
+    Discovery.Prober prober =
+        new Discovery.Prober() {
+          @Override
+          public Optional<Discovery.Probe> probe(UserProgram program, List<String> challenges) {
+            return Optional.of(Discovery.Probe.NOTHING);
+          }
+
+          @Override
+          public ScriptTrial.Result tryInCopy(UserProgram script) {
+            return ScriptTrial.Result.SAFE;
+          }
+        };
+    return new Project(root, "1", prober, notice -> {});
   }
 
   private String describe(UserProgram program) {
@@ -353,19 +364,50 @@ class ProjectTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3b, broadcast-new", "3c, broadcast-new broadcast-3e", "3e, broadcast-new"})
-  void programOfAnotherPartIsOfferedOnlyForAnEarlierPartWithoutItsOwn(String number, String offered)
-      throws IOException {
-    for (String suffix : List.of("3a", "3b", "3e", "new")) {
+  @CsvSource({
+    "3a 3b 3e new, 3b, false, ''",
+    "3a 3b 3e new, 3c, true, new",
+    "3a 3b 3e new, 3c, false, 3e new",
+    "3a 3a-old 3b, 3a, true, 3a-old",
+    "3a 3a-old 3b, 3c, false, ''",
+    "3a multi multi-ft, 3c, true, multi-ft",
+    "main 3e 3e-old, 3a, false, ''"
+  })
+  void rivalsAreTheProgramsWhosePathsFitThePartAsWell(
+      String suffixes, String number, boolean isSolved, String rivals) throws IOException {
+    for (String suffix : suffixes.split(" ", -1)) {
       writeNode("broadcast-" + suffix);
     }
-    Project project = open();
     Part part = Parts.find().get(number);
 
-    assertThat(
-            project.alternativesTo(
-                project.programOf(part).orElseThrow(), Course.lessonOf(part).orElseThrow()))
-        .map(UserProgram::shortName)
-        .containsExactly(offered.split(" "));
+    assertThat(open().rivalsOf(Course.lessonOf(part).orElseThrow(), isSolved))
+        .map(rival -> rival.program().orElseThrow().shortName().replace("broadcast-", ""))
+        .containsExactly(rivals.isEmpty() ? new String[0] : rivals.split(" ", -1));
+  }
+
+  @Test
+  void programThatOnlyCallsTheCodeOfAChallengeIsANode() throws IOException {
+    write("go.mod", "module example.org/nodes");
+    write("app/multi/main.go", GO_MAIN + "import \"example.org/nodes/gossip\"");
+    write("app/migrate/main.go", GO_MAIN + "import \"example.org/nodes/gossip\"" + "\n".repeat(40));
+    write("gossip/node.go", "package gossip // \"topology\" in_reply_to");
+    write("lib/handlers.py", "'echo_ok'");
+    write("main.py", "#!/usr/bin/env python3\nfrom lib.handlers import serve")
+        .toFile()
+        .setExecutable(true);
+    write("deploy.py", "#!/usr/bin/env python3\n# handlers").toFile().setExecutable(true);
+    writeNode("test_main.py");
+
+    assertThat(nodes()).containsExactly("--go app/multi", "--bin main.py");
+  }
+
+  @Test
+  void listOfUnusedProgramsHasABound() throws IOException {
+    writeNode("echo.py");
+    for (int i = 0; i < 100; i++) {
+      write("job" + i, "#!/usr/bin/env python3").toFile().setExecutable(true);
+    }
+
+    assertThat(open().describeUnusedPrograms("2")).hasSizeLessThan(40).contains("  and more");
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.session.project;
 
+import dev.glomers.support.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,12 @@ public record CacheDirectory(Path path) {
 
   public static CacheDirectory ofProject(Path root) {
     return new CacheDirectory(root.resolve(NAME));
+  }
+
+  /** Returns the directory for the results of a rival, which must not replace those of its part. */
+  public static CacheDirectory ofRival(ProgramSettings rival) {
+    String name = "rival-%.8s".formatted(Sha256.of(rival.describeValues()));
+    return new CacheDirectory(ofProject(rival.root()).resolve(name));
   }
 
   public Path resolve(String name) {

@@ -4,6 +4,8 @@ import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +18,20 @@ import java.util.stream.Stream;
 /**
  * Guesses the programs of the parts that the user's keys leave open. It has two sources of
  * knowledge: a node's path, which needs no build, and a <em>probe</em>, which is a short run that
- * shows which requests the node answers. A path counts until a probe refutes it. A node keeps a
- * challenge of the previous check when it breaks, so that an old copy cannot pass in its place.
+ * shows which requests the node answers. A path counts until a probe refutes it. No guess depends
+ * on an earlier check.
  */
 public final class Discovery {
-  /** Runs a program to see which challenges it answers. */
+  /** Runs programs to see what they are. */
   public interface Prober {
     /**
      * Tries a program with the requests of some challenges, given by their numbers. Returns no
-     * probe for a <em>library</em>, which is a program that ends quietly before {@code init_ok}.
+     * probe for a program that ends quietly before {@code init_ok}, as a library does.
      */
     Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException;
+
+    /** Starts a script in a copy of the project. */
+    ScriptTrial.Result tryInCopy(UserProgram script) throws IOException;
   }
 
   /** The challenges that a program has answered, and the others that it attempts in vain. */
@@ -35,19 +40,41 @@ public final class Discovery {
   }
 
   private final ProjectFile usersKeys;
-  private final ProjectFile previousFile;
+  private final ProgramSearch search;
   private final List<UserProgram> nodes;
   private final Prober prober;
   private final ProgramNames names;
-  private final Map<UserProgram, Optional<Probe>> probes = new HashMap<>();
+  private final Map<UserProgram, Probe> probes = new HashMap<>();
+  private final Map<UserProgram, ScriptTrial.Result> trials = new HashMap<>();
 
-  Discovery(
-      ProjectFile usersKeys, ProjectFile previousFile, List<UserProgram> nodes, Prober prober) {
+  Discovery(ProjectFile usersKeys, ProgramSearch search, List<UserProgram> nodes, Prober prober) {
     this.usersKeys = usersKeys;
-    this.previousFile = previousFile;
-    this.nodes = nodes;
+    this.search = search;
+    this.nodes = new ArrayList<>(nodes);
     this.prober = prober;
     names = new ProgramNames(usersKeys.root());
+  }
+
+  /** Returns the nodes, without those that have turned out to be tools or libraries. */
+  List<UserProgram> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  /** Returns whether a node may run although the user has not named it. */
+  boolean isSafe(UserProgram node) throws IOException {
+    if (search.isScript(node) && search.nodes().contains(node) && !trials.containsKey(node)) {
+      trials.put(node, prober.tryInCopy(node));
+    }
+    ScriptTrial.Result trial = trials.getOrDefault(node, ScriptTrial.Result.SAFE);
+    if (trial == ScriptTrial.Result.TOOL) {
+      setAside(node);
+    }
+    return trial == ScriptTrial.Result.SAFE;
+  }
+
+  private void setAside(UserProgram node) {
+    nodes.remove(node);
+    search.setAside(node);
   }
 
   /** Probes the nodes whose paths name no challenge, if a challenge's first part is still open. */
@@ -65,7 +92,7 @@ public final class Discovery {
   /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
   void verify(UserProgram node, String challenge) throws IOException {
     if (!probes.containsKey(node)
-        && prober.probe(node, List.of(challenge)).equals(Optional.of(Probe.NOTHING))) {
+        && prober.probe(node, List.of(challenge)).orElse(Probe.NOTHING).equals(Probe.NOTHING)) {
       probe(node::equals);
     }
     if (answersOnlyOthers(node, challenge)) {
@@ -73,10 +100,15 @@ public final class Discovery {
     }
   }
 
-  private void probe(Predicate<UserProgram> isSelected) throws IOException {
-    for (UserProgram node : nodes) {
-      if (isSelected.test(node) && !probes.containsKey(node)) {
-        probes.put(node, prober.probe(node, Course.challenges()));
+  /** Tries the selected nodes with the requests of all challenges, unless that has been done. */
+  void probe(Predicate<UserProgram> isSelected) throws IOException {
+    for (UserProgram node : select(isSelected.and(each -> !probes.containsKey(each)))) {
+      Optional<Probe> probe =
+          isSafe(node) ? prober.probe(node, Course.challenges()) : Optional.of(Probe.NOTHING);
+      probes.put(node, probe.orElse(Probe.NOTHING));
+      // A quiet script that nothing imports may be a node that has lost its call of main().
+      if (probe.isEmpty() && search.isImportedByAnotherScript(node)) {
+        setAside(node);
       }
     }
   }
@@ -89,7 +121,7 @@ public final class Discovery {
       // Later parts borrow the program that the user has chosen, unless a path names such a part.
       boolean hasChosen = lessons.stream().map(Lesson::number).anyMatch(usersKeys::assigns);
       names
-          .assign(lessons, candidatesFor(challenge), node -> hadChallenge(node, challenge))
+          .assign(lessons, candidatesFor(challenge))
           .forEach(
               (part, node) -> {
                 boolean mayBorrow = hasChosen && !part.equals(firstPartOf(challenge));
@@ -101,20 +133,9 @@ public final class Discovery {
     return guesses;
   }
 
-  /**
-   * Returns the guesses that the next check may build on. A node that has only ever failed a
-   * challenge's probe is left out, because it must give way to a node that answers.
-   */
-  Map<String, UserProgram> lastingGuesses() {
-    Map<String, UserProgram> guesses = guesses();
-    for (Lesson lesson : Course.lessons()) {
-      UserProgram node = guesses.get(lesson.number());
-      String challenge = lesson.challenge();
-      if (node != null && !isNamedFor(node, challenge) && !answersOrKeeps(node, challenge)) {
-        guesses.remove(lesson.number());
-      }
-    }
-    return guesses;
+  /** Returns whether a node's path or its answers show that it is for a challenge. */
+  boolean isEvidentlyFor(UserProgram node, String challenge) {
+    return isNamedFor(node, challenge) || answers(node, challenge);
   }
 
   /**
@@ -126,11 +147,9 @@ public final class Discovery {
       return named;
     }
     return Stream.of(
-            select(
-                node ->
-                    named.contains(node) || (answersOrKeeps(node, challenge) && !isNamed(node))),
-            select(node -> answersOrKeeps(node, challenge)),
-            select(node -> isBrokenFor(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
+            select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node))),
+            select(node -> answers(node, challenge)),
+            select(node -> attempts(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
         .filter(candidates -> !candidates.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -169,28 +188,23 @@ public final class Discovery {
   }
 
   private Probe probeOf(UserProgram node) {
-    return probes.getOrDefault(node, Optional.empty()).orElse(Probe.NOTHING);
+    return probes.getOrDefault(node, Probe.NOTHING);
   }
 
   private boolean answers(UserProgram node, String challenge) {
     return probeOf(node).answered().contains(challenge);
   }
 
-  /**
-   * A node keeps its previous challenge, unless it now is a library or attempts only other
-   * challenges.
-   */
-  private boolean answersOrKeeps(UserProgram node, String challenge) {
-    return answers(node, challenge)
-        || (probes.getOrDefault(node, Optional.empty()).isPresent()
-            && hadChallenge(node, challenge)
-            && (isBrokenFor(node, challenge) || probeOf(node).equals(Probe.NOTHING)));
+  /** Returns whether a probed node tries in vain to solve a challenge. */
+  private boolean attempts(UserProgram node, String challenge) {
+    return isBrokenFor(node, challenge)
+        || (probes.containsKey(node) && mayBeBrokenSolution(node, challenge));
   }
 
-  private boolean hadChallenge(UserProgram node, String challenge) {
-    return Course.lessonsOf(challenge).stream()
-        .flatMap(lesson -> previousFile.settingsOf(lesson.number()).stream())
-        .anyMatch(settings -> settings.starts(node));
+  /** A node that does not build or start can show its challenge only in its source. */
+  private boolean mayBeBrokenSolution(UserProgram node, String challenge) {
+    return search.mentions(node, challenge)
+        && (isBrokenFor(node, challenge) || probeOf(node).answered().isEmpty());
   }
 
   private boolean isBrokenFor(UserProgram node, String challenge) {
@@ -214,25 +228,44 @@ public final class Discovery {
 
   /** Returns whether neither the path nor the probe of a program points to another challenge. */
   private boolean mayBeFor(UserProgram program, String challenge) {
-    return isNamedFor(program, challenge)
-        || answers(program, challenge)
+    return isEvidentlyFor(program, challenge)
         || (!isNamed(program) && probeOf(program).answered().isEmpty());
   }
 
   /**
-   * Returns whether a node is worth trying for a part. A node that is named for an earlier part is
-   * not. A node that is named for a later part is, unless another node is named for this part.
+   * Returns the nodes that may be meant for a part instead of a guessed node. If the guess has the
+   * part in its path, so must they. Otherwise they name no part, this part, or the part from which
+   * the guess is borrowed.
+   *
+   * @param includesLaterParts whether a node that is named for a later part counts too
    */
-  boolean maySolve(UserProgram node, Lesson lesson) {
+  List<UserProgram> alternativesTo(UserProgram guess, Lesson lesson, boolean includesLaterParts) {
     List<Lesson> lessons = Course.lessonsOf(lesson.challenge());
-    List<String> parts = names.bestParts(node, lessons);
-    boolean isForLaterPart = parts.get(parts.size() - 1).compareTo(lesson.number()) > 0;
-    boolean partHasNamedNode =
-        nodes.stream()
-            .filter(other -> mayBeFor(other, lesson.challenge()) && names.namesPart(other, lessons))
-            .anyMatch(other -> names.bestParts(other, lessons).contains(lesson.number()));
-    return mayBeFor(node, lesson.challenge())
-        && (parts.contains(lesson.number()) || (isForLaterPart && !partHasNamedNode));
+    List<String> partsOfGuess =
+        names.namesPart(guess, lessons) ? names.bestParts(guess, lessons) : List.of();
+    Predicate<UserProgram> fitsPart =
+        node -> {
+          List<String> parts = names.bestParts(node, lessons);
+          if (partsOfGuess.contains(lesson.number())) {
+            return names.namesPart(node, lessons) && parts.contains(lesson.number());
+          }
+          return parts.contains(lesson.number())
+              || !Collections.disjoint(parts, partsOfGuess)
+              || (includesLaterParts && Collections.max(parts).compareTo(lesson.number()) > 0);
+        };
+    return select(
+        node -> !node.equals(guess) && maySolve(node, lesson.challenge()) && fitsPart.test(node));
+  }
+
+  private boolean maySolve(UserProgram node, String challenge) {
+    boolean hasOtherName = isNamed(node) || names.namesOtherWorkload(node);
+    return isNamedFor(node, challenge)
+        || (!hasOtherName && (answers(node, challenge) || mayBeBrokenSolution(node, challenge)));
+  }
+
+  /** Returns whether a node's path tells which part of a lesson's challenge it solves. */
+  boolean namesPart(UserProgram node, Lesson lesson) {
+    return names.namesPart(node, Course.lessonsOf(lesson.challenge()));
   }
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */

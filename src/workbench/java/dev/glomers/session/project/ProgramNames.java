@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -32,6 +31,10 @@ public record ProgramNames(Path root) {
           "5", Pattern.compile("kafka|logs?"),
           "6", Pattern.compile("txn?s?|transactions?"));
 
+  /** Matches the words of Maelstrom's workloads that only resemble a challenge. */
+  private static final Pattern OTHER_WORKLOAD =
+      Pattern.compile("\\b(pn ?counter|g ?set|list append|datomic)\\b");
+
   /** Splits a path into words and numbers, also where lowercase changes to uppercase. */
   private static final Pattern WORD = Pattern.compile("[1-9]\\d*|[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
 
@@ -48,22 +51,33 @@ public record ProgramNames(Path root) {
 
   /**
    * Returns whether a program's path names a challenge: by a word, by a part such as 3b, or by a
-   * directory that has the challenge's number as its name, or after a word such as "task".
+   * directory that has the challenge's number as its name, or after a word such as "task". A number
+   * after a challenge's word only counts that challenge's variants, as in {@code
+   * unique-ids/way-1a}.
    */
   public boolean namesChallenge(UserProgram program, String challenge) {
     List<String> words = wordsOf(nameOf(program));
     Pattern challengeWords = Objects.requireNonNull(CHALLENGE_WORDS.get(challenge));
     int number = words.indexOf(challenge);
-    boolean hasPartNumber =
+    boolean hasNumber =
         number >= 0
-            && number + 1 < words.size()
-            && PART_LETTERS.matcher(words.get(number + 1)).matches();
-    return words.stream().anyMatch(challengeWords.asMatchPredicate())
-        || hasPartNumber
-        || ("/" + nameOf(program) + "/")
-            .matches(
-                "(?i).*/(0*%s/|(task|challenge|ch|exercise|problem)[-_ ]?0*%1$s\\D).*"
-                    .formatted(challenge));
+            && words.subList(0, number).stream().noneMatch(ProgramNames::isChallengeWord)
+            && ((number + 1 < words.size() && PART_LETTERS.matcher(words.get(number + 1)).matches())
+                || ("/" + nameOf(program) + "/")
+                    .matches(
+                        "(?i).*/(0*%s/|(task|challenge|ch|exercise|problem)[-_ ]?0*%1$s\\D).*"
+                            .formatted(challenge)));
+    return !namesOtherWorkload(program)
+        && (hasNumber || words.stream().anyMatch(challengeWords.asMatchPredicate()));
+  }
+
+  private static boolean isChallengeWord(String word) {
+    return CHALLENGE_WORDS.values().stream().anyMatch(pattern -> pattern.matcher(word).matches());
+  }
+
+  /** Returns whether a path names a workload beyond the challenges, such as {@code pn-counter}. */
+  boolean namesOtherWorkload(UserProgram program) {
+    return OTHER_WORKLOAD.matcher(String.join(" ", wordsOf(nameOf(program)))).find();
   }
 
   public boolean namesAnyChallenge(UserProgram program) {
@@ -77,7 +91,7 @@ public record ProgramNames(Path root) {
   public boolean namesOnlyChallenge(UserProgram program) {
     List<String> words = new ArrayList<>(wordsOf(program.shortName()));
     Course.lessons().forEach(lesson -> words.removeAll(wordsOf(lesson.title())));
-    CHALLENGE_WORDS.values().forEach(pattern -> words.removeIf(pattern.asMatchPredicate()));
+    words.removeIf(ProgramNames::isChallengeWord);
     return namesAnyChallenge(program) && words.stream().allMatch(NEUTRAL_WORD.asMatchPredicate());
   }
 
@@ -89,19 +103,11 @@ public record ProgramNames(Path root) {
    * @return the programs by the numbers of their parts. The other parts borrow a program.
    */
   public Map<String, UserProgram> assign(List<Lesson> lessons, List<UserProgram> programs) {
-    return assign(lessons, programs, program -> false);
-  }
-
-  /** Does the same, but prefers the challenge's previous programs where the names do not decide. */
-  Map<String, UserProgram> assign(
-      List<Lesson> lessons, List<UserProgram> programs, Predicate<UserProgram> isPrevious) {
     // A script beside a Go or Rust program is usually a tool, and a longer name a variant.
     Comparator<UserProgram> bestFirst =
         Comparator.comparingInt((UserProgram program) -> -bestScore(program, lessons))
             .thenComparing(program -> !program.isSource())
-            .thenComparing(program -> namesAnyChallenge(program) || !isPrevious.test(program))
-            .thenComparingInt(program -> wordsOf(nameOf(program)).size())
-            .thenComparing(program -> !isPrevious.test(program));
+            .thenComparingInt(program -> wordsOf(nameOf(program)).size());
     Map<String, UserProgram> assigned = new TreeMap<>();
     for (UserProgram program : programs.stream().sorted(bestFirst).toList()) {
       List<UserProgram> series =

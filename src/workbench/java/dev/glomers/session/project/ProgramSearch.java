@@ -11,11 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +38,20 @@ public final class ProgramSearch {
               + "|\\b(Init|Echo|Generate|Broadcast|Topology|Add|Send|Poll|Txn)Ok\\b"
               + "|maelstrom/demo/go\"|use maelstrom");
 
+  /** For each challenge, a word of its requests that the source of every solution contains. */
+  private static final Map<String, String> REQUEST_WORDS =
+      Map.of(
+          "1", "echo", "2", "generate", "3", "topology", "4", "delta", "5", "offsets", "6", "txn");
+
+  /** Matches code that handles the requests of some challenge, and not only the protocol. */
+  private static final Pattern HANDLER =
+      Pattern.compile(
+          "[\"'](%s)(_ok)?[\"']|\\b(Echo|Generate|Topology|Add|Poll|Txn)Ok\\b"
+              .formatted(String.join("|", REQUEST_WORDS.values())));
+
+  /** A program that only calls the project's library has at most this many lines of its own. */
+  private static final int MAX_LINES_OF_WRAPPER = 30;
+
   /** Matches the first line of a script that is not for a shell. */
   private static final Pattern INTERPRETER = Pattern.compile("#!(?!.*\\b(ba|da|k|z|fi)?sh\\b)");
 
@@ -42,10 +61,16 @@ public final class ProgramSearch {
           "(.*/)?(buildSrc|testdata|src/(test\\w*|\\w+Test\\w*|fixtures|\\w+/resources))/.*"
               + "|.*[.](bak|orig)");
 
+  /** Matches the name of a script that tests a node. */
+  private static final Pattern TEST_SCRIPT = Pattern.compile("test_.*|.*[._]test[.]\\w+");
+
   private final Path root;
   private final List<Path> files;
   private final ProgramNames names;
+  private final ScriptImports imports;
   private final List<UserProgram> nodes = new ArrayList<>();
+  private final Map<UserProgram, Set<String>> mentionedChallenges = new HashMap<>();
+  private final List<UserProgram> scripts = new ArrayList<>();
   private final List<UserProgram> tools = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
 
@@ -56,6 +81,7 @@ public final class ProgramSearch {
             .filter(file -> !EXCLUDED_FILE.matcher(root.relativize(file).toString()).matches())
             .toList();
     names = new ProgramNames(root);
+    imports = new ScriptImports(this.files);
   }
 
   /** Searches the files of a project. This runs none of the project's programs. */
@@ -83,7 +109,7 @@ public final class ProgramSearch {
   }
 
   private boolean isInNestedRepository(UserProgram program) {
-    Path path = program.path().toAbsolutePath().normalize();
+    Path path = fileOf(program);
     return path.startsWith(root) && !ProjectFile.possibleRoots(path).contains(root);
   }
 
@@ -100,6 +126,32 @@ public final class ProgramSearch {
   /** Returns the reasons why programs may be missing from both lists. */
   public List<String> problems() {
     return List.copyOf(problems);
+  }
+
+  /** Counts a node as a tool from now on, because a run has shown that it is no node. */
+  void setAside(UserProgram node) {
+    if (nodes.remove(node)) {
+      tools.add(node);
+    }
+  }
+
+  /** Returns whether the source of a node has a word of a challenge's requests. */
+  boolean mentions(UserProgram node, String challenge) {
+    return mentionedChallenges.getOrDefault(node, Set.of()).contains(challenge);
+  }
+
+  boolean isScript(UserProgram program) {
+    return scripts.contains(program);
+  }
+
+  boolean isImportedByAnotherScript(UserProgram program) {
+    return scripts.stream()
+        .filter(script -> !script.equals(program))
+        .anyMatch(script -> imports.filesUsedBy(fileOf(script)).contains(fileOf(program)));
+  }
+
+  private static Path fileOf(UserProgram program) {
+    return program.path().toAbsolutePath().normalize();
   }
 
   /** Returns a file that shows the protocol. */
@@ -121,11 +173,7 @@ public final class ProgramSearch {
         tools.add(program);
         continue;
       }
-      add(
-          program,
-          mayBeOnlyAWrapper(program, programs.size())
-              ? packages.filesWithImports(path)
-              : packages.filesOf(path));
+      add(program, programs.size(), packages.filesOf(path), () -> packages.filesWithImports(path));
     }
   }
 
@@ -149,20 +197,8 @@ public final class ProgramSearch {
     for (Binary binary : binaries) {
       Path crate = binary.manifest().resolveSibling("");
       UserProgram program = programAt(crate, Kind.CARGO, binary.name());
-      add(
-          program,
-          mayBeOnlyAWrapper(program, binaries.size())
-              ? rustFilesIn(crate)
-              : List.of(binary.mainFile()));
+      add(program, binaries.size(), List.of(binary.mainFile()), () -> rustFilesIn(crate));
     }
-  }
-
-  /**
-   * A node may keep all its code in the project's library, but a tool may use that library too. The
-   * library thus speaks only for a program that has a challenge's name, or that is the only one.
-   */
-  private boolean mayBeOnlyAWrapper(UserProgram program, int programCount) {
-    return programCount == 1 || names.namesOnlyChallenge(program);
   }
 
   private List<Path> rustFilesIn(Path crate) {
@@ -176,9 +212,7 @@ public final class ProgramSearch {
     List<Path> programs = sources.programs();
     for (Path path : programs) {
       UserProgram program = programAt(path, Kind.FILE, null);
-      add(
-          program,
-          mayBeOnlyAWrapper(program, programs.size()) ? sources.filesUsedBy(path) : List.of(path));
+      add(program, programs.size(), List.of(path), () -> sources.filesUsedBy(path));
     }
   }
 
@@ -186,14 +220,50 @@ public final class ProgramSearch {
     for (Path file : files) {
       if (Files.isExecutable(file)
           && INTERPRETER.matcher(FileSnapshot.readStart(file)).lookingAt()) {
-        add(programAt(file, Kind.FILE, null), List.of(file));
+        boolean isTest = TEST_SCRIPT.matcher(ProjectFiles.nameOf(file)).matches();
+        (isTest ? tools : scripts).add(programAt(file, Kind.FILE, null));
       }
+    }
+    for (UserProgram script : scripts) {
+      Path file = fileOf(script);
+      add(script, scripts.size(), List.of(file), () -> imports.filesUsedBy(file));
     }
   }
 
-  private void add(UserProgram program, Collection<Path> sourceFiles) {
-    boolean isNode = sourceFiles.stream().anyMatch(ProgramSearch::showsProtocol);
+  /**
+   * Adds a node or a tool. A node may keep all its code in the project's library, but a tool may
+   * use that library too. The library thus speaks only for a program that has a challenge's name,
+   * that is the only one of its language, or that does little but call the code of a challenge.
+   *
+   * @param usedFiles returns the program's own files, and those of the library that it may use
+   */
+  private void add(
+      UserProgram program,
+      int programCount,
+      List<Path> ownFiles,
+      Supplier<Collection<Path>> usedFiles) {
+    String source = textOf(ownFiles);
+    boolean isNode = PROTOCOL.matcher(source).find();
+    boolean mayBeWrapper = programCount == 1 || names.namesOnlyChallenge(program);
+    boolean isShort = source.lines().count() <= MAX_LINES_OF_WRAPPER;
+    if (isNode ? challengesIn(source).isEmpty() : mayBeWrapper || isShort) {
+      source = textOf(usedFiles.get());
+      isNode |= PROTOCOL.matcher(source).find() && (mayBeWrapper || HANDLER.matcher(source).find());
+    }
+    mentionedChallenges.put(program, challengesIn(source));
     (isNode ? nodes : tools).add(program);
+  }
+
+  private static String textOf(Collection<Path> files) {
+    return files.stream().map(FileSnapshot::readStart).collect(Collectors.joining("\n"));
+  }
+
+  private static Set<String> challengesIn(String source) {
+    String lowercase = source.toLowerCase(Locale.ROOT);
+    return REQUEST_WORDS.entrySet().stream()
+        .filter(entry -> lowercase.contains(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   private static UserProgram programAt(Path path, Kind kind, @Nullable String binary) {

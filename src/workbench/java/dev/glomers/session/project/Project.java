@@ -28,6 +28,9 @@ import java.util.function.Consumer;
  *   <li>once the nodes have been probed, the program of the nearest later part of the same
  *       challenge.
  * </ol>
+ *
+ * <p>A program that is only guessed may have <em>rivals</em>, which are the other programs that the
+ * user may mean. A verdict stands only if it is the same for all of them.
  */
 public final class Project {
   private static final String HOW_TO_BEGIN =
@@ -42,6 +45,9 @@ public final class Project {
   private static final String HOW_TO_SELECT =
       "If one of the programs above is your node, put its line into glomers.properties. Otherwise, name your"
           + " node in that file, or with --go, --cargo or --bin.";
+
+  /** A repository may have thousands of scripts, whose list would help nobody. */
+  private static final int MAX_LISTED_PROGRAMS = 30;
 
   private final ProgramSearch search;
   private final Discovery discovery;
@@ -73,7 +79,7 @@ public final class Project {
     usesNamedProgram = search.nodes().isEmpty() && found.namedProgram().isPresent();
     List<UserProgram> nodes =
         usesNamedProgram ? List.of(found.namedProgram().orElseThrow()) : search.nodes();
-    discovery = new Discovery(usersKeys, found, nodes, prober);
+    discovery = new Discovery(usersKeys, search, nodes, prober);
     hasProbed = !isConfigured();
     if (hasProbed) {
       discovery.probeUnnamed();
@@ -106,6 +112,65 @@ public final class Project {
     updateGuesses();
   }
 
+  /** Probes a rival, which may turn out to be no node, or the node of another challenge. */
+  public void verifyRival(ProgramSettings rival) throws IOException {
+    discovery.probe(rival::starts);
+    updateGuesses();
+  }
+
+  /**
+   * Makes sure that a program does no harm if it is tested for a part.
+   *
+   * @throws UserError if the user has not named the program, and it would change the user's files
+   */
+  public void requireSafe(Part part, ProgramSettings program) throws IOException {
+    if (usersKeys.programs().stream().anyMatch(program::selectsSameAs)) {
+      return;
+    }
+    for (UserProgram node : discovery.nodes()) {
+      if (program.starts(node) && !discovery.isSafe(node)) {
+        updateGuesses();
+        throw new UserError(
+            "in a copy of the project, it changed a file and did not answer init. If it is your node, add this line to %s: %s"
+                .formatted(ProjectFile.NAME, lineThatSelects(Course.numberOf(part), node)));
+      }
+    }
+  }
+
+  /**
+   * Returns the rivals of a part's program, which are usually the unused nodes that may solve the
+   * part. If a borrowed program has not solved the part, the challenge's other programs count too.
+   */
+  public List<ProgramSettings> rivalsOf(Lesson lesson, boolean isSolved) {
+    String number = lesson.number();
+    Optional<UserProgram> guess =
+        programOf(number)
+            .flatMap(settings -> discovery.nodes().stream().filter(settings::starts).findFirst());
+    if (guess.isEmpty() || isChosen(guess.get(), lesson)) {
+      return List.of();
+    }
+    boolean hasBorrowedInVain = !isSolved && !file.assigns(number);
+    return discovery.alternativesTo(guess.get(), lesson, hasBorrowedInVain).stream()
+        .filter(
+            node -> !isInUse(node) || (hasBorrowedInVain && usesForChallenge(file, node, lesson)))
+        .map(
+            node ->
+                usersKeys.with(usersKeys.toLines(number, node)).settingsOf(number).orElseThrow())
+        .toList();
+  }
+
+  /** A key for one part also speaks for the next parts, unless its program is named for a part. */
+  private boolean isChosen(UserProgram node, Lesson lesson) {
+    return usersKeys.assigns(lesson.number())
+        || (usesForChallenge(usersKeys, node, lesson) && !discovery.namesPart(node, lesson));
+  }
+
+  private static boolean usesForChallenge(ProjectFile keys, UserProgram node, Lesson lesson) {
+    return Course.lessonsOf(lesson.challenge()).stream()
+        .flatMap(each -> keys.settingsOf(each.number()).stream())
+        .anyMatch(settings -> settings.starts(node));
+  }
+
   private void updateGuesses() {
     List<String> guesses = toLines(discovery.guesses());
     List<ProgramSettings> before = file.programs();
@@ -126,22 +191,47 @@ public final class Project {
     return found.isGenerated() && !usesNamedProgram;
   }
 
+  /**
+   * Returns the guesses that are beyond doubt. Only they become keys of the file, because every key
+   * turns into the user's choice once the user edits any line.
+   */
+  private Map<String, UserProgram> certainGuesses() {
+    Map<String, UserProgram> guesses = discovery.guesses();
+    for (Lesson lesson : Course.lessons()) {
+      UserProgram node = guesses.get(lesson.number());
+      if (node != null
+          && !(discovery.isEvidentlyFor(node, lesson.challenge())
+              && rivalsOf(lesson, /* isSolved= */ true).isEmpty())) {
+        guesses.remove(lesson.number());
+      }
+    }
+    return guesses;
+  }
+
   /** Returns the keys that the project's file has after this check. */
   private ProjectFile savedKeys() {
-    return mayReplaceFile() ? usersKeys.with(toLines(discovery.lastingGuesses())) : found;
+    return mayReplaceFile() ? usersKeys.with(toLines(certainGuesses())) : found;
   }
 
   /** Writes the guesses into the project's file, unless that file is the user's. */
   public void saveGuesses() throws IOException {
-    Set<String> parts = discovery.lastingGuesses().keySet();
-    if (mayReplaceFile() && (!parts.isEmpty() || ProjectFile.existsIn(file.root()))) {
-      List<String> comments =
-          describeUnusedPrograms("").stream().map(line -> "# " + line.strip()).toList();
-      if (savedKeys().with(comments).saveAsGuesses() && !parts.isEmpty()) {
-        notices.accept(
-            "found programs for %s, and recorded them in %s, which you may edit"
-                .formatted(String.join(", ", parts), ProjectFile.NAME));
-      }
+    Map<String, UserProgram> guesses = discovery.guesses();
+    String parts = String.join(", ", guesses.keySet());
+    if (!mayReplaceFile() || (guesses.isEmpty() && !ProjectFile.existsIn(file.root()))) {
+      return;
+    }
+    List<String> lines = new ArrayList<>();
+    guesses.keySet().removeAll(certainGuesses().keySet());
+    if (!guesses.isEmpty()) {
+      lines.add("These guesses are uncertain. Uncomment a line to choose its program:");
+      guesses.forEach((part, node) -> lines.add(lineThatSelects(part, node)));
+    }
+    lines.addAll(describeUnusedPrograms(""));
+    List<String> comments = lines.stream().map(line -> "# " + line.strip()).toList();
+    if (savedKeys().with(comments).saveAsGuesses() && !parts.isEmpty()) {
+      notices.accept(
+          "found programs for %s, and recorded them in %s, which you may edit"
+              .formatted(parts, ProjectFile.NAME));
     }
   }
 
@@ -163,10 +253,16 @@ public final class Project {
   }
 
   public Optional<ProgramSettings> programOf(Part part) {
-    List<String> donors = new ArrayList<>(List.of(part.name()));
-    Course.lessonOf(part).ifPresent(lesson -> donors.addAll(neighborsOf(lesson)));
+    return programOf(Course.numberOf(part));
+  }
+
+  private Optional<ProgramSettings> programOf(String partNumber) {
+    List<String> donors = new ArrayList<>(List.of(partNumber));
+    Course.lessons().stream()
+        .filter(lesson -> lesson.number().equals(partNumber))
+        .forEach(lesson -> donors.addAll(neighborsOf(lesson)));
     return donors.stream()
-        .flatMap(donor -> file.settingsOf(part.name(), donor).stream())
+        .flatMap(donor -> file.settingsOf(partNumber, donor).stream())
         .findFirst();
   }
 
@@ -190,19 +286,13 @@ public final class Project {
     return search.problems().stream().map("Some programs are unknown: %s."::formatted).toList();
   }
 
-  /**
-   * Returns the other nodes that may solve a part. Beside a user's key, only unused nodes count.
-   */
-  public List<UserProgram> alternativesTo(ProgramSettings tested, Lesson lesson) {
-    return search.nodes().stream()
-        .filter(node -> discovery.maySolve(node, lesson) && !tested.starts(node))
-        .filter(node -> !usersKeys.assigns(lesson.number()) || !isInUse(node))
-        .sorted(Comparator.comparing(this::isInUse))
-        .toList();
+  /** Returns the line that the user can append to the file to assign a program to a part. */
+  public String lineThatSelects(String partNumber, ProgramSettings program) {
+    UserProgram node = discovery.nodes().stream().filter(program::starts).findFirst().orElseThrow();
+    return lineThatSelects(partNumber, node);
   }
 
-  /** Returns the line that the user can append to the file to assign a program to a part. */
-  public String lineThatSelects(String partNumber, UserProgram program) {
+  private String lineThatSelects(String partNumber, UserProgram program) {
     return savedKeys().toOverridingLine(partNumber, program);
   }
 
@@ -228,15 +318,23 @@ public final class Project {
 
   private void listUnused(
       String title, List<UserProgram> programs, String openPart, List<String> lines) {
-    List<UserProgram> unused = programs.stream().filter(program -> !isInUse(program)).toList();
+    List<UserProgram> unused =
+        programs.stream()
+            .filter(program -> !isInUse(program))
+            .limit(MAX_LISTED_PROGRAMS + 1)
+            .toList();
     if (!unused.isEmpty()) {
       lines.add(title);
     }
+    ProjectFile saved = savedKeys();
     Comparator<String> bestFirst =
         Comparator.comparing((String part) -> !part.equals(openPart)).thenComparing(file::assigns);
-    for (UserProgram program : unused) {
+    for (UserProgram program : unused.subList(0, Math.min(unused.size(), MAX_LISTED_PROGRAMS))) {
       String part = Collections.min(discovery.possiblePartsOf(program), bestFirst);
-      lines.add("  " + lineThatSelects(part, program));
+      lines.add("  " + saved.toOverridingLine(part, program));
+    }
+    if (unused.size() > MAX_LISTED_PROGRAMS) {
+      lines.add("  and more");
     }
   }
 

@@ -75,6 +75,17 @@ public final class ProjectFiles {
         });
   }
 
+  /** Lists the files that the user has probably written, except those that may hold secrets. */
+  static FileSnapshot handwritten(Path root) throws IOException {
+    return FileSnapshot.of(
+        List.of(root),
+        path ->
+            nameOf(path).matches(Files.isDirectory(path) ? "[.].*" : "[.]env.*|.*[.]log")
+                || isRun(path)
+                || isGenerated(path)
+                || isOfMaelstrom(path));
+  }
+
   private static boolean isIncidental(Path path) {
     return INCIDENTAL.matcher(nameOf(path)).matches() || isRun(path);
   }

@@ -536,7 +536,7 @@ class CheckTest {
     machine.writeGoNode("other", "solves:2");
     machine.writeGoNode("3e-batches", "");
 
-    assertThat(printed(machine.check("all"))).contains("2-unique-ids passed", "go=3e-batches");
+    assertThat(printed(machine.check("all"))).contains("2-unique-ids passed");
     assertThat(String.join(" ", machine.notices)).contains("2.go=other");
     assertThat(Files.readString(root.resolve(FILE))).isEqualTo("1.go=one\n3.go=one");
   }

@@ -12,6 +12,7 @@ import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.ladder.PlatformDoubt;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.ScriptTrial;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -38,6 +39,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A toolchain and a tester without any process, for the project in one directory. The words in a
@@ -52,6 +54,8 @@ import java.util.regex.Pattern;
  *   <li>{@code CRASH} fails as real processes, with another anomaly than all other failures;
  *   <li>{@code BUG} fails every part;
  *   <li>{@code dies:3} crashes on the requests of that challenge;
+ *   <li>{@code LIBRARY} ends quietly before {@code init_ok};
+ *   <li>{@code trial:TOOL} has that result in a copy of the project;
  *   <li>{@code reads:lib/a.py} makes a script read that file of the project while it runs.
  * </ul>
  *
@@ -74,6 +78,12 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
 
   /** The parts in progress that the check has shown before it tested earlier parts again. */
   final List<CheckResult> earlyFailures = new CopyOnWriteArrayList<>();
+
+  /** Each entry has the numbers of the parts whose smoke tests have run at the same time. */
+  final List<List<String>> smokeTests = new CopyOnWriteArrayList<>();
+
+  /** The texts of all programs that have ever run in the project itself. */
+  final Set<String> started = ConcurrentHashMap.newKeySet();
 
   final List<String> builds = new CopyOnWriteArrayList<>();
   final List<String> notices = new CopyOnWriteArrayList<>();
@@ -133,6 +143,7 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   CheckResult check(String argument) throws IOException {
     tests.clear();
     builds.clear();
+    smokeTests.clear();
     notices.clear();
     earlyFailures.clear();
     return Check.run(
@@ -178,6 +189,27 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   }
 
   @Override
+  public ScriptTrial.Result tryInCopy(Path directory, UserProgram script) throws IOException {
+    String text = Files.readString(script.path());
+    return Stream.of(ScriptTrial.Result.values())
+        .filter(result -> text.contains("trial:" + result))
+        .findFirst()
+        .orElse(ScriptTrial.Result.SAFE);
+  }
+
+  @Override
+  public Set<Part> findStillWorking(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
+    smokeTests.add(nodesByPart.keySet().stream().map(Course::numberOf).sorted().toList());
+    Set<Part> working = new HashSet<>();
+    for (Map.Entry<Part, NodesUnderTest> entry : nodesByPart.entrySet()) {
+      if (!withFilesRead(((Nodes) entry.getValue()).text, new HashSet<>()).contains("BUG")) {
+        working.add(entry.getKey());
+      }
+    }
+    return working;
+  }
+
+  @Override
   public NodesUnderTest buildForSimulator(UserProgram program) throws IOException {
     UserError.throwUnless(hasSimulator, "Node.js is missing");
     return new Module(compile(program));
@@ -215,6 +247,7 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   public PartResult test(TestSpec spec, Part part, NodesUnderTest built) throws IOException {
     step();
     Nodes nodes = (Nodes) built;
+    started.add(nodes.text);
     String number = Course.numberOf(part);
     tests.add(number + (nodes.isSimulated ? " simulated" : " real"));
     if (nodes.isSimulated && nodes.text.contains("STORM")) {
@@ -276,6 +309,7 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   @Override
   public Reactions probe(NodesUnderTest built, List<Part> parts) throws IOException {
     tests.add("probe");
+    started.add(((Nodes) built).text);
     String text = withFilesRead(((Nodes) built).text, new HashSet<>());
     if (text.contains("LIBRARY")) {
       throw new EOFException();

@@ -64,31 +64,14 @@ class GuessedProgramsTest {
     machine.writeGoNode("counter", "");
     machine.writeScript("counter.py", "solves:4");
     machine.write("echo/main.go", "package main\nfunc main() {} // solves:1 ");
-    assertThat(outputOf("4")).contains("FAILED");
-    String edited = Files.readString(file).replaceAll("(?m)^# (?=\\d)", "");
+    assertThat(outputOf("4")).contains("no verdict");
+    String edited = Files.readString(file).replaceAll("(?m)^# (?=1\\.|4\\.bin)", "");
 
     Files.writeString(file, edited);
 
     assertPasses("1");
     assertPasses("4");
     assertThat(file).hasContent(edited);
-  }
-
-  @Test
-  void failurePrintsACommandAndALineThatSelectTheOtherProgram() throws IOException {
-    machine.writeGoNode("broadcast", "solves:3a");
-    machine.writeGoNode("better broadcast", "solves:3c");
-    machine.writeGoNode("kafka", "");
-    String output = outputOf("3c");
-    List<String> command = ShellWords.split(lineOf(output, "glomers check"));
-
-    assertThat(output).contains("FAILED").doesNotContain("kafka");
-    assertThat(command).hasSize(5).element(3).isEqualTo("--go");
-    assertThat(checkGoProgram(command.get(2), Path.of(command.get(4))).exitStatus())
-        .isEqualTo(ExitStatus.OK);
-    Files.writeString(file, Files.readString(file) + lineOf(output, "3c."));
-    assertPasses("3c");
-    assertPasses("3a");
   }
 
   @Test
@@ -165,7 +148,7 @@ class GuessedProgramsTest {
     checkGoProgram("", root.resolve("mine"));
 
     assertThat(file).doesNotExist();
-    assertThat(outputOf("")).contains("1-echo FAILED:");
+    assertThat(machine.check("").exitStatus()).isEqualTo(ExitStatus.ERROR);
   }
 
   @ParameterizedTest
@@ -216,11 +199,11 @@ class GuessedProgramsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SYNTAX", "dies:1", "solves:1 BUG", ""})
-  void programKeepsItsPartWhenItBreaksBesideACopy(String words) throws IOException {
+  void copyDoesNotPassInPlaceOfABrokenProgram(String words) throws IOException {
     machine.writeGoNode("cmd/node", "solves:1");
     assertPasses("1");
     machine.writeGoNode("backup", "solves:1");
-    machine.writeGoNode("cmd/node", words);
+    machine.writeGoNode("cmd/node", "echo " + words);
 
     assertThat(machine.check("1").exitStatus()).isNotEqualTo(ExitStatus.OK);
     assertThat(machine.check("1").exitStatus()).as("the next check").isNotEqualTo(ExitStatus.OK);
@@ -356,7 +339,7 @@ class GuessedProgramsTest {
 
     machine.writeGoNode("broadcast-2", "solves:3b");
 
-    assertThat(outputOf("")).contains("3c-broadcast FAILED:");
+    assertThat(outputOf("")).contains("3c-broadcast no verdict");
   }
 
   @Test
@@ -367,17 +350,6 @@ class GuessedProgramsTest {
 
     assertThatThrownBy(() -> machine.check("1")).hasMessageContaining("found no node");
     assertThat(file).content().doesNotContain("1.go");
-  }
-
-  @Test
-  void printedLineAlsoReplacesTheBuildOfTheOldProgram() throws IOException {
-    Files.writeString(file, "4.go=old\n4.build=broken\n");
-    machine.writeGoNode("old", "");
-    machine.writeGoNode("counter", "solves:4");
-
-    Files.writeString(file, Files.readString(file) + lineOf(outputOf("4"), "4.program"));
-
-    assertPasses("4");
   }
 
   @Test

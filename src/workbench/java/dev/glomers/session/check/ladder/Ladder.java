@@ -181,6 +181,12 @@ public final class Ladder {
     return Trial.small(brief.but().rate(Math.min(brief.rate(), TINY_RATE)).build(), 1);
   }
 
+  /** Returns the test that a {@link SmokeTest} cuts short. */
+  OfficialTest smoke() {
+    int nodeCount = Math.min(brief.nodeCount(), TINY_NODE_COUNT);
+    return brief.but().nodeCount(nodeCount).rate(SMALL_RATE).latency(0).build();
+  }
+
   /** Returns the small test whose figures predict those of the official test. */
   Trial brief() {
     return Trial.small(brief, 2);

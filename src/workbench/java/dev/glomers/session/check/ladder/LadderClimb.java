@@ -4,8 +4,11 @@ import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.nodes.BusyMachine;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Notice;
@@ -65,7 +68,17 @@ public final class LadderClimb {
    * @param searchTime how long to search the {@link Conditions} of each part at least
    */
   public static PartTester tester(FindingFiles files, Duration searchTime) {
-    return (spec, part, nodes) -> {
+    return new Tester(files, searchTime);
+  }
+
+  private record Tester(FindingFiles files, Duration searchTime) implements PartTester {
+    @Override
+    public PartTester withFilesIn(CacheDirectory directory) {
+      return new Tester(new FindingFiles(Optional.of(directory)), searchTime);
+    }
+
+    @Override
+    public PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException {
       ProvisionalEvidence evidence = new ProvisionalEvidence(part, System.err::println);
       try (TrialRunner trials = new TrialRunner(spec, part, nodes);
           TrialSchedule schedule =
@@ -77,7 +90,7 @@ public final class LadderClimb {
                 part, trials, schedule, new FailureExplainer(part, trials, files), search)
             .climb();
       }
-    };
+    }
   }
 
   /**

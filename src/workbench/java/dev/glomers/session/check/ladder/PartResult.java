@@ -20,6 +20,11 @@ public sealed interface PartResult {
     return Optional.empty();
   }
 
+  /** Returns the result of the one program that a report explains. */
+  default PartResult explained() {
+    return this;
+  }
+
   /**
    * The nodes have broken no rule of the challenge.
    *
@@ -88,6 +93,23 @@ public sealed interface PartResult {
     @Override
     public Verdict verdict() {
       return Verdict.NO_VERDICT;
+    }
+  }
+
+  /**
+   * Several programs may be meant for the part, and their verdicts differ.
+   *
+   * @param explained the result of one of the programs that have not passed
+   */
+  record Undecided(PartResult explained) implements PartResult {
+    @Override
+    public Verdict verdict() {
+      return Verdict.NO_VERDICT;
+    }
+
+    @Override
+    public Optional<Finding> finding() {
+      return explained.finding();
     }
   }
 

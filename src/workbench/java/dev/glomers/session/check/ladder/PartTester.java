@@ -6,10 +6,13 @@ import dev.glomers.part.Part;
 import dev.glomers.session.TestRunner;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,6 +26,18 @@ public interface PartTester {
    * @param spec names the part and its program, for the commands that repeat a run
    */
   PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException;
+
+  /** Returns a tester that keeps the files of its findings in another directory. */
+  default PartTester withFilesIn(CacheDirectory directory) {
+    return this;
+  }
+
+  /**
+   * Gives the real processes of some parts a {@link SmokeTest}, and returns the parts that pass.
+   */
+  default Set<Part> findStillWorking(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
+    return SmokeTest.findPassing(nodesByPart);
+  }
 
   /** Finds out how the nodes react to the requests of some parts. */
   default WorkloadDetector.Reactions probe(NodesUnderTest nodes, List<Part> parts)

@@ -12,6 +12,7 @@ import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
 import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.ladder.PartResult.Undecided;
 import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
@@ -52,7 +53,7 @@ public record CheckReport(Console out, CheckResult result) {
             : problems.stream().map(group -> group.get(0)).toList();
     for (PartStatus status : shown) {
       // A build error has nothing to do with the task.
-      if (!(status.result() instanceof Untested)) {
+      if (!(status.result().explained() instanceof Untested)) {
         printRules(status);
         printTask(status.part());
       }
@@ -74,7 +75,7 @@ public record CheckReport(Console out, CheckResult result) {
       boolean hasOwnHint = pass.finding().flatMap(Finding::spoiler).isPresent();
       return pass.isWeak() && (hasOwnHint || hintCount > 0);
     }
-    return !(status.result() instanceof Untested);
+    return !(status.result().explained() instanceof Untested);
   }
 
   /**
@@ -154,7 +155,7 @@ public record CheckReport(Console out, CheckResult result) {
    * Prints the compiler's messages or the explanation of a run, and what they mean for the part.
    */
   void printExplanation(PartStatus status) {
-    if (status.result() instanceof Untested untested) {
+    if (status.result().explained() instanceof Untested untested) {
       out.printSection(untested.buildOutput());
     }
     out.printParagraph(StatusText.describe(status));
@@ -208,7 +209,10 @@ public record CheckReport(Console out, CheckResult result) {
               .map(status -> Course.numberOf(status.part()))
               .collect(Collectors.joining(", "));
       PartResult first = group.get(0).result();
-      if (first.finding().isPresent()) {
+      if (first instanceof Undecided) {
+        String advice = "No verdict on %s: choose its program with one of the lines above.";
+        lines.addAll(Layout.current().forProse().item(advice.formatted(parts)));
+      } else if (first.finding().isPresent()) {
         lines.addAll(
             Layout.current()
                 .forProse()
@@ -247,7 +251,7 @@ public record CheckReport(Console out, CheckResult result) {
       return new Cause(
           "",
           untested.buildOutput().isEmpty() ? List.of(untested.reason()) : untested.buildOutput());
-    } else if (status.result().finding().isEmpty()) {
+    } else if (status.result() instanceof Undecided || status.result().finding().isEmpty()) {
       return new Cause(status.part().name(), List.of());
     }
     Finding finding = status.result().finding().get();

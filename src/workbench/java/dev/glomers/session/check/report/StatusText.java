@@ -3,9 +3,11 @@ package dev.glomers.session.check.report;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.Finding;
+import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
 import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.ladder.PartResult.Undecided;
 import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.CheckResult;
 import dev.glomers.session.check.selection.PartStatus;
@@ -27,16 +29,24 @@ final class StatusText {
     if (status.result() instanceof Passed pass) {
       return "%s %s: %s".formatted(part, labelOf(pass), describePass(status, pass));
     } else if (status.result() instanceof Failed failed) {
-      Finding failure = failed.failure();
-      return "%s FAILED: %s ran %s, and %s."
-          .formatted(part, program, where(failure.isSimulated()), failure.summary());
+      return "%s FAILED: %s".formatted(part, describeProblem(program, failed));
     } else if (status.result() instanceof Untested untested) {
-      return "%s has no verdict, because %s could not be tested: %s"
-          .formatted(part, program, untested.reason());
+      return "%s has no verdict, because %s".formatted(part, describeProblem(program, untested));
+    } else if (status.result() instanceof Undecided undecided) {
+      return "%s has no verdict, because several programs may be meant, and their results differ: %s"
+          .formatted(part, describeProblem(program, undecided.explained()));
     }
     List<String> sentences = new ArrayList<>(List.of("No program answers %s yet.".formatted(part)));
     sentences.addAll(((NoProgram) status.result()).advice());
     return String.join(" ", sentences);
+  }
+
+  private static String describeProblem(String program, PartResult result) {
+    if (result instanceof Untested untested) {
+      return "%s could not be tested: %s".formatted(program, untested.reason());
+    }
+    Finding failure = result.finding().orElseThrow();
+    return "%s ran %s, and %s.".formatted(program, where(failure.isSimulated()), failure.summary());
   }
 
   private static String labelOf(Passed pass) {

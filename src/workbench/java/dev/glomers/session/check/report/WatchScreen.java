@@ -112,7 +112,7 @@ record WatchScreen(Console out, Layout layout, int rows) {
     if (!status.otherPrograms().isEmpty()) {
       lines.addAll(plain(layout.item("The key e lists other programs that may solve this part.")));
     }
-    if (status.result() instanceof Untested untested) {
+    if (status.result().explained() instanceof Untested untested) {
       lines.addAll(plain(untested.correctedLines()));
       lines.addAll(plain(fitBuildOutput(untested.buildOutput(), room - lines.size())));
     }

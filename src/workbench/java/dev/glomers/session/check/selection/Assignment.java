@@ -17,6 +17,22 @@ interface Assignment {
   /** Verifies the guess behind a part that has failed, which may give the part another program. */
   default void verifyGuess(Part part) throws IOException {}
 
+  /** Returns the other programs that may be meant for a part whose program is only a guess. */
+  default List<ProgramSettings> rivalsOf(Part part, boolean isSolved) {
+    return List.of();
+  }
+
+  /** Verifies that a rival is for the challenge. If it is not, it is no rival any longer. */
+  default void verifyRival(ProgramSettings rival) throws IOException {}
+
+  /** Throws a user error if a guessed program would change the user's files. */
+  default void requireSafe(Part part, ProgramSettings program) throws IOException {}
+
+  /** Returns the line of the project's file that gives a part a program. */
+  default String lineThatSelects(Part part, ProgramSettings program) {
+    throw new UnsupportedOperationException("a named program has no rivals");
+  }
+
   /** Returns the present inputs of a built program, if they are known. Any thread may ask. */
   default Optional<Inputs> inputsOf(Part part, ProgramSettings program, NodesUnderTest nodes)
       throws IOException {
@@ -28,8 +44,8 @@ interface Assignment {
     return Optional.empty();
   }
 
-  /** Returns lines that show how to give an unsolved part another program of the project. */
-  default List<String> describeOtherPrograms(Part part) {
+  /** Returns lines that show how to give a part without a program one of the project's. */
+  default List<String> describeCandidates(Part part) {
     return List.of();
   }
 

@@ -27,8 +27,10 @@ import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -201,6 +203,20 @@ final class BuildPipeline implements AutoCloseable {
         program,
         () -> tester.probe(builds.forSimulator(program), parts),
         () -> tester.probe(builds.forProcesses(program), parts));
+  }
+
+  /** Gives the programs of some parts a smoke test, and returns the parts that pass. */
+  Set<Part> findStillWorking(Map<Part, ProgramSettings> programs) throws IOException {
+    lookahead.cancel();
+    Map<Part, NodesUnderTest> nodes = new HashMap<>();
+    for (Map.Entry<Part, ProgramSettings> entry : programs.entrySet()) {
+      try {
+        nodes.put(entry.getKey(), builds.forProcesses(entry.getValue().program().orElseThrow()));
+      } catch (UserError cannotStart) {
+        // The part does not pass, and its full test reports the cause.
+      }
+    }
+    return tester.findStillWorking(nodes);
   }
 
   private static boolean maySimulate(UserProgram program) {

@@ -2,6 +2,7 @@ package dev.glomers.session.check.selection;
 
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.ScriptTrial;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ import java.nio.file.Path;
 interface Builder {
   /** Runs the shell command of a {@code build} setting. */
   void runCommand(Path directory, String command) throws IOException;
+
+  /** Starts a script in a copy of a project. */
+  ScriptTrial.Result tryInCopy(Path root, UserProgram script) throws IOException;
 
   NodesUnderTest buildForSimulator(UserProgram program) throws IOException;
 

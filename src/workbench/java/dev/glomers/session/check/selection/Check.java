@@ -3,11 +3,14 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.beans.Fingerprint;
+import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Failed;
 import dev.glomers.session.check.ladder.PartResult.NoProgram;
 import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.course.Course;
+import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
@@ -21,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +55,9 @@ public final class Check {
   /** The statuses of the parts that this check has reached, by the names of the parts. */
   private final Map<String, PartStatus> reached = new HashMap<>();
 
+  /** The results of the smoke tests that have run. */
+  private final Map<Map.Entry<Part, ProgramSettings>, Boolean> smokeTests = new HashMap<>();
+
   /** The unsolved part in progress, until the listener has received it. */
   private final AtomicReference<@Nullable CheckResult> unannounced = new AtomicReference<>();
 
@@ -72,7 +79,7 @@ public final class Check {
     this.assignment = assignment;
     this.tester = tester;
     this.listener = listener;
-    passes = new RememberedPasses(root, request.usesProject());
+    passes = new RememberedPasses(root, CacheDirectory.ofProject(root), request.usesProject());
   }
 
   /**
@@ -89,7 +96,7 @@ public final class Check {
       if (request.usesProject()) {
         Path root = ProjectFile.findRoot(directory);
         ProjectAssignment project =
-            new ProjectAssignment(root, pipeline, request, listener::notice);
+            new ProjectAssignment(root, builder, pipeline, request, listener::notice);
         CheckResult result =
             new Check(request, root, pipeline, project, tester, listener)
                 .checkParts(request.parts());
@@ -215,35 +222,106 @@ public final class Check {
       return statusOf(part).orElseThrow();
     }
     PartJudge judge = judgeOf(part, program.get());
-    ResultOfBuild tested =
-        defersRetests && hasPassedAsProcesses(part)
-            ? judge.recallLastPass()
-            : pipeline.test(part, program.get(), judge);
+    if (defersRetests && hasPassedAsProcesses(part)) {
+      ResultOfBuild last = judge.recallLastPass();
+      return PartStatus.of(part, assignment, last.result(), last.origin());
+    }
+    ResultOfBuild tested = pipeline.test(part, program.get(), judge);
     Tasks.throwIfCanceled();
     if (tested.result() instanceof Failed) {
       assignment.verifyGuess(part);
-      if (!assignment.programOf(part).equals(program)) {
-        return check(part);
-      }
     }
-    PartStatus status = PartStatus.of(part, assignment, tested.result(), tested.origin());
+    if (!assignment.programOf(part).equals(program)) {
+      return check(part);
+    }
+    Rivalry rivalry =
+        new Rivalry(part, assignment, tested.result(), rival -> testRival(part, rival));
+    if (!assignment.programOf(part).equals(program)) {
+      return check(part);
+    }
+    PartStatus status = rivalry.toStatus(tested.origin());
     if (status.isCurrent()) {
-      passes.record(part, program.get(), tested);
+      passes.record(
+          part,
+          program.get(),
+          new ResultOfBuild(status.result(), status.origin(), tested.inputs()));
       listener.finished(status);
     }
     return status;
   }
 
+  private PartResult testRival(Part part, ProgramSettings rival) {
+    CacheDirectory cache = CacheDirectory.ofRival(rival);
+    RememberedPasses ofRival = new RememberedPasses(rival.root(), cache, /* isOfProject= */ true);
+    ResultOfBuild tested =
+        pipeline.test(part, rival, judgeOf(part, rival, ofRival, tester.withFilesIn(cache)));
+    Tasks.throwIfCanceled();
+    if (tested.origin() == Origin.THIS_CHECK) {
+      ofRival.record(part, rival, tested);
+    }
+    return tested.result();
+  }
+
   private PartJudge judgeOf(Part part, ProgramSettings program) {
+    return judgeOf(part, program, passes, tester);
+  }
+
+  private PartJudge judgeOf(
+      Part part, ProgramSettings program, RememberedPasses ownPasses, PartTester ownTester) {
     TestSpec spec =
         request.spec().but().part(part.name()).program(program.program().orElse(null)).build();
+    boolean isRival = !assignment.programOf(part).equals(Optional.of(program));
     PartJudge.Tests tests =
-        (nodes, change) -> {
-          Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
-          change.ifPresent(text -> listener.notice("testing " + part + " again, because " + text));
-          return tester.test(spec, part, nodes);
+        new PartJudge.Tests() {
+          @Override
+          public PartResult run(NodesUnderTest nodes, Optional<String> change) throws IOException {
+            if (nodes.buildHash().isEmpty()) {
+              assignment.requireSafe(part, program);
+            }
+            Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
+            if (isRival) {
+              listener.notice(
+                  "testing %s too, because it may be your program for %s"
+                      .formatted(PartStatus.nameOf(part, program), Course.numberOf(part)));
+            } else {
+              change.ifPresent(
+                  text -> listener.notice("testing " + part + " again, because " + text));
+            }
+            return ownTester.test(spec, part, nodes);
+          }
+
+          @Override
+          public boolean stillWorks() throws IOException {
+            if (!smokeTests.containsKey(Map.entry(part, program))) {
+              runSmokeTests(part, program);
+            }
+            return smokeTests.getOrDefault(Map.entry(part, program), false);
+          }
         };
-    return new PartJudge(part, program, assignment, passes, request.reusesPasses(), tests);
+    return new PartJudge(part, program, assignment, ownPasses, request.reusesPasses(), tests);
+  }
+
+  /**
+   * Runs the smoke test of one program. The other parts that will need one run beside it, because a
+   * smoke test mostly waits.
+   */
+  private void runSmokeTests(Part needed, ProgramSettings neededProgram) throws IOException {
+    Map<Part, ProgramSettings> batch = new HashMap<>();
+    for (Part part : request.parts()) {
+      Optional<ProgramSettings> program = assignment.programOf(part);
+      if (hasPassedAsProcesses(part)
+          && !reached.containsKey(part.name())
+          && !smokeTests.containsKey(Map.entry(part, program.orElseThrow()))
+          && program.get().buildCommand().equals(neededProgram.buildCommand())
+          && !isSuperseded(part, program.get())
+          && judgeOf(part, program.get()).looksUnchanged()) {
+        batch.put(part, program.get());
+      }
+    }
+    batch.put(needed, neededProgram);
+    Set<Part> working = pipeline.findStillWorking(batch);
+    batch.forEach(
+        (part, program) -> smokeTests.put(Map.entry(part, program), working.contains(part)));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.glomers.session.beans.FullBuild;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.nodes.SimulatedModule;
+import dev.glomers.session.project.ScriptTrial;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.index.ApplicationClasses;
@@ -30,6 +31,11 @@ public record InstalledTools(StartMode mode) implements Builder {
         throw new BuildFailure("the build failed: " + command, build.stdout());
       }
     }
+  }
+
+  @Override
+  public ScriptTrial.Result tryInCopy(Path root, UserProgram script) throws IOException {
+    return ScriptTrial.run(root, script);
   }
 
   @Override

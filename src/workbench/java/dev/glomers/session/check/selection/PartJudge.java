@@ -31,6 +31,9 @@ record PartJudge(
      *     them
      */
     PartResult run(NodesUnderTest nodes, Optional<String> change) throws IOException;
+
+    /** Returns whether the program passes a smoke test. */
+    boolean stillWorks() throws IOException;
   }
 
   @Override
@@ -41,10 +44,13 @@ record PartJudge(
     if (reusesPass && last.isPresent() && inputs.isPresent()) {
       InputHashes hashes = passes.hash(part, inputs.get());
       if (passes.holds(part, program, hashes)) {
-        return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
-      }
-      // A program that needs real processes tries the simulator in every check, even unchanged.
-      if (last.get().isSimulated() || !(nodes instanceof NodesUnderTest.Simulated)) {
+        // A program that Glomers has not compiled may use any file of the machine.
+        if (program.program().isEmpty() || nodes.buildHash().isPresent() || tests.stillWorks()) {
+          return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
+        }
+        change = Optional.of("a short test no longer passes");
+      } else if (last.get().isSimulated() || !(nodes instanceof NodesUnderTest.Simulated)) {
+        // A program that needs real processes tries the simulator in every check, even unchanged.
         change = Optional.of(passes.describeChange(part, program, hashes));
       }
     }
@@ -65,15 +71,19 @@ record PartJudge(
         .map(after -> passes.withUnknownFiles(hashes, after.files().touchedSince(before.files())));
   }
 
-  /** Returns the part's last pass, which must exist, without a build or a test. */
+  /** Returns the part's last pass, which must exist, without a build or a full test. */
   ResultOfBuild recallLastPass() throws IOException {
     Passed last = passes.findLastPass(part, program).orElseThrow();
-    Optional<InputHashes> unchanged =
-        assignment
-            .inputsWithoutBuild(program)
-            .map(inputs -> passes.hash(part, inputs))
-            .filter(hashes -> passes.holds(part, program, hashes));
-    Origin origin = unchanged.isPresent() ? Origin.UNCHANGED : Origin.EARLIER_VERSION;
-    return new ResultOfBuild(last, origin, unchanged);
+    boolean holds = looksUnchanged() && tests.stillWorks();
+    return new ResultOfBuild(
+        last, holds ? Origin.UNCHANGED : Origin.EARLIER_VERSION, Optional.empty());
+  }
+
+  /** Returns whether the program needs no compiler, and has the inputs of its last pass. */
+  boolean looksUnchanged() throws IOException {
+    return assignment
+        .inputsWithoutBuild(program)
+        .filter(inputs -> passes.holds(part, program, passes.hash(part, inputs)))
+        .isPresent();
   }
 }

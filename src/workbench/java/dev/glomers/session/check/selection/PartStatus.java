@@ -3,7 +3,6 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,16 +35,18 @@ public record PartStatus(
 
   static PartStatus of(Part part, Assignment assignment, PartResult result, Origin origin) {
     Optional<ProgramSettings> settings = assignment.programOf(part);
-    Optional<UserProgram> program = settings.flatMap(ProgramSettings::program);
-    String name =
-        settings
-            .flatMap(ProgramSettings::source)
-            .map(Path::toString)
-            .orElseGet(() -> settings.isEmpty() ? "" : WhoseNodes.nameOf(part, program));
-    List<String> others =
-        result.verdict().allowsProgress() ? List.of() : assignment.describeOtherPrograms(part);
-    return new PartStatus(
-        part, name, settings.isPresent() && program.isEmpty(), result, origin, others);
+    if (settings.isEmpty()) {
+      return new PartStatus(part, "", false, result, origin, assignment.describeCandidates(part));
+    }
+    boolean isBean = settings.get().program().isEmpty();
+    return new PartStatus(part, nameOf(part, settings.get()), isBean, result, origin, List.of());
+  }
+
+  static String nameOf(Part part, ProgramSettings program) {
+    return program
+        .source()
+        .map(Path::toString)
+        .orElseGet(() -> WhoseNodes.nameOf(part, program.program()));
   }
 
   /** Returns whether this check has run the part's tests. */

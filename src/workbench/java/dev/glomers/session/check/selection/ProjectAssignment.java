@@ -7,10 +7,12 @@ import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
+import dev.glomers.session.project.Discovery;
 import dev.glomers.session.project.Discovery.Probe;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
+import dev.glomers.session.project.ScriptTrial;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
@@ -30,8 +32,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The programs that a project's {@code glomers.properties} names, or that a search finds. */
-final class ProjectAssignment implements Assignment {
+final class ProjectAssignment implements Assignment, Discovery.Prober {
   private final Path root;
+  private final Builder builder;
   private final BuildPipeline pipeline;
   private final CheckRequest request;
   private final Consumer<String> notices;
@@ -43,13 +46,18 @@ final class ProjectAssignment implements Assignment {
   private final Project project;
 
   ProjectAssignment(
-      Path root, BuildPipeline pipeline, CheckRequest request, Consumer<String> notices)
+      Path root,
+      Builder builder,
+      BuildPipeline pipeline,
+      CheckRequest request,
+      Consumer<String> notices)
       throws IOException {
     this.root = root;
+    this.builder = builder;
     this.pipeline = pipeline;
     this.request = request;
     this.notices = notices;
-    project = new Project(root, Course.numberOf(request.parts().get(0)), this::probe, notices);
+    project = new Project(root, Course.numberOf(request.parts().get(0)), this, notices);
   }
 
   @Override
@@ -64,11 +72,39 @@ final class ProjectAssignment implements Assignment {
     }
   }
 
+  @Override
+  public List<ProgramSettings> rivalsOf(Part part, boolean isSolved) {
+    return Course.lessonOf(part)
+        .map(lesson -> project.rivalsOf(lesson, isSolved))
+        .orElse(List.of());
+  }
+
+  @Override
+  public void verifyRival(ProgramSettings rival) throws IOException {
+    project.verifyRival(rival);
+  }
+
+  @Override
+  public void requireSafe(Part part, ProgramSettings program) throws IOException {
+    project.requireSafe(part, program);
+  }
+
+  @Override
+  public String lineThatSelects(Part part, ProgramSettings program) {
+    return project.lineThatSelects(Course.numberOf(part), program);
+  }
+
+  @Override
+  public ScriptTrial.Result tryInCopy(UserProgram script) throws IOException {
+    return builder.tryInCopy(root, script);
+  }
+
   void saveGuesses() throws IOException {
     project.saveGuesses();
   }
 
-  private Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException {
+  @Override
+  public Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException {
     List<Part> parts = new ArrayList<>(request.course());
     parts.removeIf(part -> !challenges.contains(Course.challengeOf(part)));
     probedNodes.add(program);
@@ -117,30 +153,9 @@ final class ProjectAssignment implements Assignment {
             .map(node -> ProgramSettings.of(root, node));
   }
 
-  @Override
-  public List<String> describeOtherPrograms(Part part) {
-    Optional<ProgramSettings> tested = programOf(part);
-    if (tested.isEmpty()) {
-      return describeCandidates(part);
-    }
-    String number = Course.numberOf(part);
-    List<UserProgram> others =
-        Course.lessonOf(part)
-            .map(lesson -> project.alternativesTo(tested.get(), lesson))
-            .orElse(List.of());
-    if (others.isEmpty()) {
-      return List.of();
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add("If another of your programs solves %s, try it:".formatted(number));
-    others.forEach(other -> lines.addAll(commandThatTries(other, part)));
-    lines.add("To keep it, add its line to the end of %s:".formatted(ProjectFile.NAME));
-    others.forEach(other -> lines.add("  " + project.lineThatSelects(number, other)));
-    return List.copyOf(lines);
-  }
-
   /** A program for several challenges loses a part whose probe fails, perhaps because of a bug. */
-  private List<String> describeCandidates(Part openPart) {
+  @Override
+  public List<String> describeCandidates(Part openPart) {
     List<String> lines = new ArrayList<>(project.describeUnusedPrograms(Course.numberOf(openPart)));
     if (probedNodes.size() == 1) {
       lines.add("If your program should answer this part's requests, see why it does not:");

@@ -4,6 +4,7 @@ import dev.glomers.config.CommandLineProperties;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.Ladder;
 import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.ladder.PartResult.Untested;
 import dev.glomers.session.check.selection.ProgressStore.Entry;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
@@ -31,9 +32,9 @@ final class RememberedPasses {
   private final Optional<ProgressStore> store;
   private final FileHashCache fileHashes;
 
-  RememberedPasses(Path root, boolean isOfProject) {
+  RememberedPasses(Path root, CacheDirectory cache, boolean isOfProject) {
     this.root = root;
-    ProgressStore ofProject = new ProgressStore(CacheDirectory.ofProject(root));
+    ProgressStore ofProject = new ProgressStore(cache);
     store = isOfProject ? Optional.of(ofProject) : Optional.empty();
     fileHashes = new FileHashCache(ofProject, Clock.systemUTC());
   }
@@ -109,13 +110,13 @@ final class RememberedPasses {
   }
 
   /**
-   * Records a result. A failure erases the part's pass. A result without a verdict keeps that pass
+   * Records a result. A failure erases the part's pass. A test that could not run keeps that pass
    * as the learner's progress, but with a hash that matches nothing.
    */
   void record(Part part, ProgramSettings program, ResultOfBuild tested) {
     Optional<Passed> earlier = findLastPass(part, program);
     Entry entry =
-        tested.result().verdict() == Verdict.NO_VERDICT && earlier.isPresent()
+        tested.result() instanceof Untested && earlier.isPresent()
             ? Entry.of(program, /* hash= */ "", earlier.get())
             : Entry.of(
                 program, tested.inputs().map(InputHashes::combined).orElse(""), tested.result());

@@ -1,0 +1,52 @@
+package dev.glomers.session.project;
+
+import dev.glomers.support.files.FileSnapshot;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Estimates which files of a project a script imports, in any language. A script imports each file
+ * that has its extension, and whose name is a word of one of its import statements.
+ */
+final class ScriptImports {
+  /** Matches an import statement from its keyword to the end of its line. */
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)(^\\s*(import|from|use|load)|\\} from|\\brequire\\w*)\\b.*");
+
+  private final Map<String, List<Path>> filesByName;
+  private final Map<Path, List<Path>> importsByFile = new HashMap<>();
+
+  ScriptImports(List<Path> files) {
+    filesByName = files.stream().collect(Collectors.groupingBy(ProjectFiles::nameOf));
+  }
+
+  /** Returns a script, and the files that it imports, also indirectly. */
+  Set<Path> filesUsedBy(Path script) {
+    Set<Path> used = new LinkedHashSet<>();
+    List<Path> unread = new ArrayList<>(List.of(script));
+    while (!unread.isEmpty()) {
+      Path file = unread.remove(unread.size() - 1);
+      if (used.add(file)) {
+        unread.addAll(importsByFile.computeIfAbsent(file, this::readImports));
+      }
+    }
+    return used;
+  }
+
+  private List<Path> readImports(Path file) {
+    String extension = ProjectFiles.nameOf(file).replaceFirst("^[^.]*$|^.*(?=[.])", "");
+    return IMPORT
+        .matcher(FileSnapshot.readStart(file))
+        .results()
+        .flatMap(statement -> Pattern.compile("[^\\w-]+").splitAsStream(statement.group()))
+        .flatMap(word -> filesByName.getOrDefault(word + extension, List.of()).stream())
+        .toList();
+  }
+}

@@ -1,0 +1,106 @@
+package dev.glomers.session.project;
+
+import dev.glomers.guest.process.StderrFilter;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
+import dev.glomers.session.nodes.RealProcesses;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.ProtocolViolation.Exited;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.cleanup.CleanupScope;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Starts a script that the user has not named in a copy of the project, to see whether it is safe
+ * to run in the project itself. A generator of nodes shows the protocol just as a node does, but
+ * overwrites the files beside it. A script that answers {@code init} is a node, and may keep files
+ * of its own.
+ */
+public final class ScriptTrial implements Trace {
+  /** What a script has done in the copy. */
+  public enum Result {
+    /** The script has answered {@code init}, or has left the user's files alone. */
+    SAFE,
+
+    /** The script has ignored {@code init}, has written files, and has exited with status 0. */
+    TOOL,
+
+    /** The script has changed a file of the user, and has then failed. It may be a broken node. */
+    UNSAFE
+  }
+
+  private static final OfficialTest ONLY_INIT =
+      OfficialTest.of("echo").nodeCount(1).rate(0).with(TestOption.HEAL, "none").build();
+
+  /** A larger file is copied as an empty one, which still shows whether the script writes it. */
+  private static final long MAX_COPIED_BYTES = 1 << 20;
+
+  private volatile boolean hasAnsweredInit;
+
+  private ScriptTrial() {}
+
+  public static Result run(Path root, UserProgram script) throws IOException {
+    try (CleanupScope scope = CleanupScope.open()) {
+      // The copy has a parent, so that a write beside the project is noticed too.
+      Path parent = scope.newDirectory();
+      Path copy = parent.resolve(ProjectFiles.nameOf(root));
+      copyProject(root, copy);
+      Path file = copy.resolve(root.relativize(script.path().toAbsolutePath().normalize()));
+      FileSnapshot before = ProjectFiles.handwritten(parent);
+      ScriptTrial trial = new ScriptTrial();
+      Run run;
+      try (RealProcesses nodes =
+          RealProcesses.build(new UserProgram(file, script.kind(), null, List.of()))) {
+        run =
+            nodes
+                .runner(
+                    simulation -> simulation.limitingMainPhase(Duration.ZERO), StderrFilter.NONE)
+                .run(ONLY_INIT, /* seed= */ 1, trial);
+      } catch (UserError cannotStart) {
+        return Result.SAFE; // The script's test reports the cause, with the user's own path.
+      }
+      List<Path> written = ProjectFiles.handwritten(parent).touchedSince(before);
+      if (trial.hasAnsweredInit || written.isEmpty()) {
+        return Result.SAFE;
+      } else if (run.anomalies().stream()
+          .anyMatch(each -> each.evidence() instanceof Exited exit && exit.exitStatus() == 0)) {
+        return Result.TOOL;
+      }
+      return written.stream().anyMatch(before.stamps()::containsKey) ? Result.UNSAFE : Result.SAFE;
+    }
+  }
+
+  private static void copyProject(Path root, Path copy) throws IOException {
+    for (Path file : ProjectFiles.handwritten(root).files()) {
+      Path target = copy.resolve(root.relativize(file));
+      Files.createDirectories(target.getParent());
+      boolean isSmallOrScript = Files.size(file) <= MAX_COPIED_BYTES || Files.isExecutable(file);
+      if (isSmallOrScript && Files.isReadable(file)) {
+        Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
+      } else {
+        Files.createFile(target);
+      }
+      // Without its packages, a script would fail before it shows what it does.
+      Path packages = file.resolveSibling("node_modules");
+      if (file.endsWith("package.json") && Files.isDirectory(packages)) {
+        Files.createSymbolicLink(target.resolveSibling("node_modules"), packages);
+      }
+    }
+  }
+
+  @Override
+  public void sent(long timeNanos, Packet packet) {
+    if (Packet.isClient(packet.dest()) && packet.body().contains("init_ok")) {
+      hasAnsweredInit = true;
+    }
+  }
+}
