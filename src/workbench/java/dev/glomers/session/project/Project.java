@@ -287,9 +287,9 @@ public final class Project {
   }
 
   /** Returns the line that the user can append to the file to assign a program to a part. */
-  public String lineThatSelects(String partNumber, ProgramSettings program) {
+  public String lineThatSelects(Part part, ProgramSettings program) {
     UserProgram node = discovery.nodes().stream().filter(program::starts).findFirst().orElseThrow();
-    return lineThatSelects(partNumber, node);
+    return lineThatSelects(Course.numberOf(part), node);
   }
 
   private String lineThatSelects(String partNumber, UserProgram program) {

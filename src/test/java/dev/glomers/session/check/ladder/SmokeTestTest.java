@@ -25,7 +25,7 @@ class SmokeTestTest {
     ScriptedProcesses nodes =
         new ScriptedProcesses(attempt -> attempt.test().nodeCount() == 2 ? ofTwoNodes : ofAllNodes);
 
-    assertThat(SmokeTest.findPassing(Map.of(part, nodes)).contains(part)).isEqualTo(passes);
+    assertThat(SmokeTest.findFailing(Map.of(part, nodes)).isEmpty()).isEqualTo(passes);
     assertThat(nodes.finishedRuns()).hasSize(runCount);
   }
 }

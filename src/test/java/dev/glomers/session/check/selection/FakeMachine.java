@@ -198,15 +198,15 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   }
 
   @Override
-  public Set<Part> findStillWorking(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
+  public Set<Part> findBroken(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
     smokeTests.add(nodesByPart.keySet().stream().map(Course::numberOf).sorted().toList());
-    Set<Part> working = new HashSet<>();
+    Set<Part> broken = new HashSet<>();
     for (Map.Entry<Part, NodesUnderTest> entry : nodesByPart.entrySet()) {
-      if (!withFilesRead(((Nodes) entry.getValue()).text, new HashSet<>()).contains("BUG")) {
-        working.add(entry.getKey());
+      if (withFilesRead(((Nodes) entry.getValue()).text, new HashSet<>()).contains("BUG")) {
+        broken.add(entry.getKey());
       }
     }
-    return working;
+    return broken;
   }
 
   @Override

@@ -33,10 +33,10 @@ public interface PartTester {
   }
 
   /**
-   * Gives the real processes of some parts a {@link SmokeTest}, and returns the parts that pass.
+   * Gives the real processes of some parts a {@link SmokeTest}, and returns the parts that fail.
    */
-  default Set<Part> findStillWorking(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
-    return SmokeTest.findPassing(nodesByPart);
+  default Set<Part> findBroken(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
+    return SmokeTest.findFailing(nodesByPart);
   }
 
   /** Finds out how the nodes react to the requests of some parts. */

@@ -29,8 +29,8 @@ final class SmokeTest {
 
   private SmokeTest() {}
 
-  /** Tests the nodes of some parts at the same time, and returns the parts that pass. */
-  static Set<Part> findPassing(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
+  /** Tests the nodes of some parts at the same time, and returns the parts that fail. */
+  static Set<Part> findFailing(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
     try (TestPool pool = new TestPool();
         Progress progress = Progress.start("earlier passes")) {
       progress.show("repeating a short test");
@@ -42,13 +42,13 @@ final class SmokeTest {
             NodesUnderTest.Real processes = (NodesUnderTest.Real) nodes;
             results.put(part, pool.submit(test, listener -> passes(processes, ladder, listener)));
           });
-      Set<Part> passing = new HashSet<>();
+      Set<Part> failing = new HashSet<>();
       for (Map.Entry<Part, Future<Boolean>> result : results.entrySet()) {
-        if (Tasks.await(result.getValue())) {
-          passing.add(result.getKey());
+        if (!Tasks.await(result.getValue())) {
+          failing.add(result.getKey());
         }
       }
-      return passing;
+      return failing;
     }
   }
 

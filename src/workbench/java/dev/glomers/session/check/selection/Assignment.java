@@ -3,6 +3,7 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.session.project.Project;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,20 +18,9 @@ interface Assignment {
   /** Verifies the guess behind a part that has failed, which may give the part another program. */
   default void verifyGuess(Part part) throws IOException {}
 
-  /** Returns the other programs that may be meant for a part whose program is only a guess. */
-  default List<ProgramSettings> rivalsOf(Part part, boolean isSolved) {
-    return List.of();
-  }
-
-  /** Verifies that a rival is for the challenge. If it is not, it is no rival any longer. */
-  default void verifyRival(ProgramSettings rival) throws IOException {}
-
-  /** Throws a user error if a guessed program would change the user's files. */
-  default void requireSafe(Part part, ProgramSettings program) throws IOException {}
-
-  /** Returns the line of the project's file that gives a part a program. */
-  default String lineThatSelects(Part part, ProgramSettings program) {
-    throw new UnsupportedOperationException("a named program has no rivals");
+  /** Returns the project, if its search may have guessed a program. */
+  default Optional<Project> project() {
+    return Optional.empty();
   }
 
   /** Returns the present inputs of a built program, if they are known. Any thread may ask. */

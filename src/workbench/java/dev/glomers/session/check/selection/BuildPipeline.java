@@ -205,18 +205,29 @@ final class BuildPipeline implements AutoCloseable {
         () -> tester.probe(builds.forProcesses(program), parts));
   }
 
-  /** Gives the programs of some parts a smoke test, and returns the parts that pass. */
-  Set<Part> findStillWorking(Map<Part, ProgramSettings> programs) throws IOException {
-    lookahead.cancel();
+  /**
+   * Gives a smoke test to each program whose last pass seems to hold, but that Glomers has not
+   * compiled. Such a program may use any file of the machine. If it fails, its pass no longer
+   * holds.
+   */
+  void confirmLastPasses(List<PartJudge> judges) throws IOException {
     Map<Part, NodesUnderTest> nodes = new HashMap<>();
-    for (Map.Entry<Part, ProgramSettings> entry : programs.entrySet()) {
+    for (PartJudge judge : judges) {
       try {
-        nodes.put(entry.getKey(), builds.forProcesses(entry.getValue().program().orElseThrow()));
+        if (judge.needsSmokeTest()) {
+          lookahead.cancel();
+          nodes.put(judge.part(), builds.forProcesses(judge.program().program().orElseThrow()));
+        }
       } catch (UserError cannotStart) {
-        // The part does not pass, and its full test reports the cause.
+        judge.doubtLastPass(); // The part's test reports the cause.
       }
     }
-    return tester.findStillWorking(nodes);
+    Set<Part> broken = nodes.isEmpty() ? Set.of() : tester.findBroken(nodes);
+    for (PartJudge judge : judges) {
+      if (broken.contains(judge.part())) {
+        judge.doubtLastPass();
+      }
+    }
   }
 
   private static boolean maySimulate(UserProgram program) {

@@ -9,9 +9,9 @@ import dev.glomers.session.check.ladder.PartResult.NoProgram;
 import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.course.Course;
-import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,8 +56,8 @@ public final class Check {
   /** The statuses of the parts that this check has reached, by the names of the parts. */
   private final Map<String, PartStatus> reached = new HashMap<>();
 
-  /** The results of the smoke tests that have run. */
-  private final Map<Map.Entry<Part, ProgramSettings>, Boolean> smokeTests = new HashMap<>();
+  /** The parts whose last passes need no further smoke test. */
+  private final Set<Part> smokeTested = new HashSet<>();
 
   /** The unsolved part in progress, until the listener has received it. */
   private final AtomicReference<@Nullable CheckResult> unannounced = new AtomicReference<>();
@@ -221,6 +222,9 @@ public final class Check {
     if (program.isEmpty() || isSuperseded(part, program.get())) {
       return statusOf(part).orElseThrow();
     }
+    if (hasPassedAsProcesses(part)) {
+      confirmLastPasses();
+    }
     PartJudge judge = judgeOf(part, program.get());
     if (defersRetests && hasPassedAsProcesses(part)) {
       ResultOfBuild last = judge.recallLastPass();
@@ -250,11 +254,24 @@ public final class Check {
     return status;
   }
 
-  private PartResult testRival(Part part, ProgramSettings rival) {
+  /** Runs the smoke tests of all parts at once, because such a test mostly waits. */
+  private void confirmLastPasses() throws IOException {
+    List<PartJudge> judges = new ArrayList<>();
+    for (Part part : request.parts()) {
+      Optional<ProgramSettings> program = assignment.programOf(part);
+      if (program.isPresent() && smokeTested.add(part) && !isSuperseded(part, program.get())) {
+        judges.add(judgeOf(part, program.get()));
+      }
+    }
+    pipeline.confirmLastPasses(judges);
+  }
+
+  private PartResult testRival(Part part, ProgramSettings rival) throws IOException {
     CacheDirectory cache = CacheDirectory.ofRival(rival);
     RememberedPasses ofRival = new RememberedPasses(rival.root(), cache, /* isOfProject= */ true);
-    ResultOfBuild tested =
-        pipeline.test(part, rival, judgeOf(part, rival, ofRival, tester.withFilesIn(cache)));
+    PartJudge judge = judgeOf(part, rival, ofRival, tester.withFilesIn(cache));
+    pipeline.confirmLastPasses(List.of(judge));
+    ResultOfBuild tested = pipeline.test(part, rival, judge);
     Tasks.throwIfCanceled();
     if (tested.origin() == Origin.THIS_CHECK) {
       ofRival.record(part, rival, tested);
@@ -272,56 +289,23 @@ public final class Check {
         request.spec().but().part(part.name()).program(program.program().orElse(null)).build();
     boolean isRival = !assignment.programOf(part).equals(Optional.of(program));
     PartJudge.Tests tests =
-        new PartJudge.Tests() {
-          @Override
-          public PartResult run(NodesUnderTest nodes, Optional<String> change) throws IOException {
-            if (nodes.buildHash().isEmpty()) {
-              assignment.requireSafe(part, program);
-            }
-            Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
-            if (isRival) {
-              listener.notice(
-                  "testing %s too, because it may be your program for %s"
-                      .formatted(PartStatus.nameOf(part, program), Course.numberOf(part)));
-            } else {
-              change.ifPresent(
-                  text -> listener.notice("testing " + part + " again, because " + text));
-            }
-            return ownTester.test(spec, part, nodes);
+        (nodes, change) -> {
+          Optional<Project> project = assignment.project();
+          if (project.isPresent() && nodes.buildHash().isEmpty()) {
+            project.get().requireSafe(part, program);
           }
-
-          @Override
-          public boolean stillWorks() throws IOException {
-            if (!smokeTests.containsKey(Map.entry(part, program))) {
-              runSmokeTests(part, program);
-            }
-            return smokeTests.getOrDefault(Map.entry(part, program), false);
+          Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
+          if (isRival) {
+            listener.notice(
+                "testing %s too, because it may be your program for %s"
+                    .formatted(PartStatus.nameOf(part, program), part));
+          } else {
+            change.ifPresent(
+                text -> listener.notice("testing " + part + " again, because " + text));
           }
+          return ownTester.test(spec, part, nodes);
         };
     return new PartJudge(part, program, assignment, ownPasses, request.reusesPasses(), tests);
-  }
-
-  /**
-   * Runs the smoke test of one program. The other parts that will need one run beside it, because a
-   * smoke test mostly waits.
-   */
-  private void runSmokeTests(Part needed, ProgramSettings neededProgram) throws IOException {
-    Map<Part, ProgramSettings> batch = new HashMap<>();
-    for (Part part : request.parts()) {
-      Optional<ProgramSettings> program = assignment.programOf(part);
-      if (hasPassedAsProcesses(part)
-          && !reached.containsKey(part.name())
-          && !smokeTests.containsKey(Map.entry(part, program.orElseThrow()))
-          && program.get().buildCommand().equals(neededProgram.buildCommand())
-          && !isSuperseded(part, program.get())
-          && judgeOf(part, program.get()).looksUnchanged()) {
-        batch.put(part, program.get());
-      }
-    }
-    batch.put(needed, neededProgram);
-    Set<Part> working = pipeline.findStillWorking(batch);
-    batch.forEach(
-        (part, program) -> smokeTests.put(Map.entry(part, program), working.contains(part)));
   }
 
   /**

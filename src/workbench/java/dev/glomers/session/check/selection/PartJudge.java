@@ -31,9 +31,6 @@ record PartJudge(
      *     them
      */
     PartResult run(NodesUnderTest nodes, Optional<String> change) throws IOException;
-
-    /** Returns whether the program passes a smoke test. */
-    boolean stillWorks() throws IOException;
   }
 
   @Override
@@ -44,13 +41,10 @@ record PartJudge(
     if (reusesPass && last.isPresent() && inputs.isPresent()) {
       InputHashes hashes = passes.hash(part, inputs.get());
       if (passes.holds(part, program, hashes)) {
-        // A program that Glomers has not compiled may use any file of the machine.
-        if (program.program().isEmpty() || nodes.buildHash().isPresent() || tests.stillWorks()) {
-          return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
-        }
-        change = Optional.of("a short test no longer passes");
-      } else if (last.get().isSimulated() || !(nodes instanceof NodesUnderTest.Simulated)) {
-        // A program that needs real processes tries the simulator in every check, even unchanged.
+        return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
+      }
+      // A program that needs real processes tries the simulator in every check, even unchanged.
+      if (last.get().isSimulated() || !(nodes instanceof NodesUnderTest.Simulated)) {
         change = Optional.of(passes.describeChange(part, program, hashes));
       }
     }
@@ -71,19 +65,27 @@ record PartJudge(
         .map(after -> passes.withUnknownFiles(hashes, after.files().touchedSince(before.files())));
   }
 
-  /** Returns the part's last pass, which must exist, without a build or a full test. */
+  /** Returns the part's last pass, which must exist, without a build or a test. */
   ResultOfBuild recallLastPass() throws IOException {
     Passed last = passes.findLastPass(part, program).orElseThrow();
-    boolean holds = looksUnchanged() && tests.stillWorks();
+    boolean isUnchanged =
+        assignment
+            .inputsWithoutBuild(program)
+            .filter(inputs -> passes.holds(part, program, passes.hash(part, inputs)))
+            .isPresent();
     return new ResultOfBuild(
-        last, holds ? Origin.UNCHANGED : Origin.EARLIER_VERSION, Optional.empty());
+        last, isUnchanged ? Origin.UNCHANGED : Origin.EARLIER_VERSION, Optional.empty());
   }
 
-  /** Returns whether the program needs no compiler, and has the inputs of its last pass. */
-  boolean looksUnchanged() throws IOException {
-    return assignment
-        .inputsWithoutBuild(program)
-        .filter(inputs -> passes.holds(part, program, passes.hash(part, inputs)))
-        .isPresent();
+  /** Returns whether the last pass is of real processes whose known inputs are unchanged. */
+  boolean needsSmokeTest() throws IOException {
+    return reusesPass
+        && passes.findLastPass(part, program).filter(pass -> !pass.isSimulated()).isPresent()
+        && recallLastPass().origin() == Origin.UNCHANGED;
+  }
+
+  /** Keeps the last pass as the learner's progress, but lets it hold for no version. */
+  void doubtLastPass() throws IOException {
+    passes.record(part, program, recallLastPass());
   }
 }

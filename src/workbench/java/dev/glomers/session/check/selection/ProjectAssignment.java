@@ -73,25 +73,8 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
   }
 
   @Override
-  public List<ProgramSettings> rivalsOf(Part part, boolean isSolved) {
-    return Course.lessonOf(part)
-        .map(lesson -> project.rivalsOf(lesson, isSolved))
-        .orElse(List.of());
-  }
-
-  @Override
-  public void verifyRival(ProgramSettings rival) throws IOException {
-    project.verifyRival(rival);
-  }
-
-  @Override
-  public void requireSafe(Part part, ProgramSettings program) throws IOException {
-    project.requireSafe(part, program);
-  }
-
-  @Override
-  public String lineThatSelects(Part part, ProgramSettings program) {
-    return project.lineThatSelects(Course.numberOf(part), program);
+  public Optional<Project> project() {
+    return Optional.of(project);
   }
 
   @Override

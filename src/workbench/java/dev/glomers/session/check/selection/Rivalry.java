@@ -38,16 +38,23 @@ final class Rivalry {
     this.assignment = assignment;
     this.resultOfGuess = resultOfGuess;
     results.put(assignment.programOf(part).orElseThrow(), resultOfGuess);
-    boolean isSolved = resultOfGuess.verdict().allowsProgress();
-    for (ProgramSettings rival : assignment.rivalsOf(part, isSolved)) {
+    for (ProgramSettings rival : findRivals()) {
       PartResult result = tests.run(rival);
       if (!agreesWithGuess(result)) {
-        assignment.verifyRival(rival); // A probe is slow, so it waits until it matters.
+        // A probe is slow, so it waits until it matters.
+        assignment.project().orElseThrow().verifyRival(rival);
       }
-      if (assignment.rivalsOf(part, isSolved).contains(rival)) {
+      if (findRivals().contains(rival)) {
         results.put(rival, result);
       }
     }
+  }
+
+  private List<ProgramSettings> findRivals() {
+    boolean isSolved = resultOfGuess.verdict().allowsProgress();
+    return Course.lessonOf(part)
+        .flatMap(lesson -> assignment.project().map(each -> each.rivalsOf(lesson, isSolved)))
+        .orElse(List.of());
   }
 
   private boolean agreesWithGuess(PartResult result) {
@@ -77,7 +84,7 @@ final class Rivalry {
   private List<String> describeChoices() {
     String introduction =
         "Each of these programs may be meant for %s. To choose one, add its line to the end of %s:"
-            .formatted(Course.numberOf(part), ProjectFile.NAME);
+            .formatted(part, ProjectFile.NAME);
     List<String> lines = new ArrayList<>(Layout.current().paragraph("", introduction));
     results.forEach(
         (program, result) -> {
@@ -88,7 +95,7 @@ final class Rivalry {
                 case NO_VERDICT -> "could not be tested";
               };
           lines.add("  # This program %s:".formatted(outcome));
-          lines.add("  " + assignment.lineThatSelects(part, program));
+          lines.add("  " + assignment.project().orElseThrow().lineThatSelects(part, program));
         });
     return lines;
   }
