@@ -259,9 +259,26 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Only a learner's project has to tell whether its build is current -->
+            <!-- CloneBuild compares this copy with the sources, to tell whether the build is current.
+                 The classes go after an edit, because Maven would keep a class whose source was
+                 saved during a build, or was replaced with an older file. -->
             <id>record-inputs</id>
-            <phase>none</phase>
+            <configuration>
+              <target xmlns:if="ant:if" combine.self="override">
+                <condition property="edited">
+                  <resourcecount when="greater" count="0">
+                    <fileset dir="." includes="src/main/java/** src/workbench/java/**">
+                      <different targetdir="target/sources"/>
+                    </fileset>
+                  </resourcecount>
+                </condition>
+                <delete if:set="edited" dir="target/classes"/>
+                <delete dir="target/sources"/>
+                <copy todir="target/sources" preservelastmodified="true">
+                  <fileset dir="." includes="src/main/java/** src/main/resources/** src/workbench/java/**"/>
+                </copy>
+              </target>
+            </configuration>
           </execution>
           <execution>
             <id>list-quarkus-tests</id>
@@ -283,6 +300,9 @@
             </goals>
             <configuration>
               <target>
+                <copy todir="target/quarkus-app/sources" preservelastmodified="true">
+                  <fileset dir="target/sources"/>
+                </copy>
                 <!-- glomers init quarkus copies these files into a new project -->
                 <copy file="target/${project.build.finalName}.jar" tofile="target/quarkus-app/library/glomers.jar"/>
                 <copy file="pom.xml" tofile="target/quarkus-app/library/glomers.pom"/>

@@ -7,6 +7,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.PartSources;
 import dev.glomers.part.Parts;
+import dev.glomers.session.beans.CloneBuild;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
@@ -53,6 +54,7 @@ public final class NodeLauncher {
    * to ensure that. Otherwise it is a temporary script, which the scope owns.
    */
   public static Path findOrCreate(Part part, CleanupScope scope) {
+    CloneBuild.requireCurrent();
     Installation installation = ApplicationClasses.installation();
     ConfigFiles files = Parts.find().files();
     List<String> options = new ArrayList<>();

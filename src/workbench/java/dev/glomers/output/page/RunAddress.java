@@ -161,7 +161,7 @@ public final class RunAddress {
   }
 
   /** Returns whether the nodes run the user's module. */
-  boolean needsModule() {
+  public boolean needsModule() {
     return !get(MODULE).isEmpty();
   }
 

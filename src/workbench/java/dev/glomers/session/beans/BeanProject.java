@@ -1,6 +1,7 @@
 package dev.glomers.session.beans;
 
 import dev.glomers.session.project.ProjectFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -43,21 +45,26 @@ public record BeanProject(Path root) {
     return root.resolve("src/main/resources");
   }
 
-  /**
-   * Returns the files at or below a path in alphabetical order. Below that path, it leaves out
-   * hidden files and backups, such as those of editors and the {@code ._Echo.java} of macOS.
-   */
+  /** Returns the files at or below a path, as far as {@link #listNames} lists them. */
   static List<Path> listFiles(Path top) throws IOException {
     List<Path> files = new ArrayList<>();
     if (Files.isRegularFile(top)) {
       files.add(top);
     }
-    String[] names = Objects.requireNonNullElse(top.toFile().list(), new String[0]);
-    for (String name : new TreeSet<>(List.of(names))) {
-      if (!name.matches("[.#].*|.*~")) {
-        files.addAll(listFiles(top.resolve(name)));
-      }
+    for (String name : listNames(top.toFile())) {
+      files.addAll(listFiles(top.resolve(name)));
     }
     return files;
+  }
+
+  /**
+   * Returns the names in a directory in alphabetical order, or none for any other path. It leaves
+   * out hidden files and backups, such as those of editors and the {@code ._Echo.java} of macOS.
+   */
+  static Set<String> listNames(File directory) {
+    String[] all = Objects.requireNonNullElse(directory.list(), new String[0]);
+    Set<String> names = new TreeSet<>(List.of(all));
+    names.removeIf(name -> name.startsWith(".") || name.startsWith("#") || name.endsWith("~"));
+    return names;
   }
 }

@@ -2,6 +2,7 @@ package dev.glomers.session.nodes;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.session.beans.CloneBuild;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
 import java.util.List;
@@ -14,6 +15,11 @@ public final class SimulatedBeans implements NodesUnderTest.Simulated {
    * Resolving and inspecting the beans takes longer than a small run, so each part does it once.
    */
   private final Map<Part, Simulation> simulations = new ConcurrentHashMap<>();
+
+  /** Fails if the beans of this process are older than their source; see {@link CloneBuild}. */
+  public SimulatedBeans() {
+    CloneBuild.requireCurrent();
+  }
 
   @Override
   public Simulation simulation(Part part, OfficialTest test) {

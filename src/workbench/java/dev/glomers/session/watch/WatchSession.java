@@ -9,6 +9,7 @@ import dev.glomers.output.page.VisualizerServer;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
+import dev.glomers.session.beans.CloneBuild;
 import dev.glomers.session.nodes.SimulatedModule;
 import dev.glomers.session.simulate.ModuleReplay;
 import dev.glomers.spec.PartSelector;
@@ -100,6 +101,9 @@ public final class WatchSession {
   }
 
   private static SimulatedRun toRun(RunAddress address, @Nullable ModuleView module) {
+    if (!address.needsModule()) {
+      CloneBuild.requireCurrent();
+    }
     return SimulatedRun.of(address, PartSelector::lookUpOne, module);
   }
 }
