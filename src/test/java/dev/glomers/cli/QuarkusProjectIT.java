@@ -100,6 +100,15 @@ class QuarkusProjectIT {
     }
   }
 
+  @Test
+  void beanInOurPackageIsStillTheLearners() throws Exception {
+    starter.writeEcho("", "");
+    starter.replaceIn(
+        "src/main/java/org/acme/EchoNode.java", "package org.acme", "package dev.glomers.mine");
+
+    assertThat(run(0, "glomers simulate 1")).contains("your challenge my-echo");
+  }
+
   /** Replaces the file in one step, so that the watcher never sees half of it. */
   private void saveEcho(String statements) throws IOException {
     QuarkusStarter draft = new QuarkusStarter(directory.resolve("draft"));

@@ -2,15 +2,22 @@ package dev.glomers.spec;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
-import dev.glomers.support.index.ClassIndex;
-import jakarta.inject.Named;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Names the code that a test runs, so that a user cannot mistake our solution for their own. */
 public final class WhoseNodes {
-  private static final String OUR_PACKAGES = "dev.glomers.";
+  /** The challenges that Glomers ships. A learner may add others to the same packages. */
+  private static final String OURS =
+      """
+      echo unique-ids broadcast counter kafka txn g-set lin-kv list-append
+      textbook-echo textbook-counting-ids textbook-unique-ids
+      textbook-local-broadcast textbook-flooding textbook-retries textbook-batching
+      textbook-read-write-counter textbook-cas-counter textbook-fresh-read-counter
+      textbook-local-log textbook-shared-log textbook-owned-log
+      textbook-local-txn textbook-replicated-txn textbook-atomic-txn
+      """;
 
   private WhoseNodes() {}
 
@@ -35,11 +42,8 @@ public final class WhoseNodes {
         : "Glomers' own solution " + solution.name();
   }
 
-  /** Returns whether a challenge of this name is built into Glomers. */
+  /** Returns whether Glomers ships a challenge of this name. */
   public static boolean isOurs(String challenge) {
-    return ClassIndex.annotatedBy(Named.class).stream()
-        .filter(type -> type.getName().startsWith(OUR_PACKAGES))
-        .map(type -> type.getAnnotation(Named.class))
-        .anyMatch(named -> named != null && named.value().equals(challenge));
+    return List.of(OURS.split("\\s")).contains(challenge);
   }
 }
