@@ -15,6 +15,7 @@ import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.context.Dependent;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,8 +55,24 @@ public class NodeApplication implements QuarkusApplication {
       StdioNode.startReading(isTest ? InputStream.nullInputStream() : System.in, System.out);
     }
     config.dataDir().ifPresent(NodeApplication::warnOfMisplacedJournals);
+    warnIfInOtherProject();
     node.run();
     return ExitStatus.OK.code();
+  }
+
+  /** Unlike the other commands, a node never builds the project in its working directory. */
+  private static void warnIfInOtherProject() {
+    Path root = Path.of("").toAbsolutePath();
+    while (root != null
+        && !Files.exists(root.resolve("glomers.properties"))
+        && !Files.exists(root.resolve("pom.xml"))) {
+      root = root.getParent();
+    }
+    if (root != null
+        && !root.equals(Installation.find().project())
+        && !StartMode.current().hasProject()) {
+      Notice.print("this node runs Glomers' own build, and not the project in " + root);
+    }
   }
 
   /** Earlier releases expanded {@code user.dir} to the directory of the launchers. */

@@ -101,6 +101,12 @@ class QuarkusProjectIT {
   }
 
   @Test
+  void nodeSaysThatItIsNotOfTheProject() throws Exception {
+    assertThat(run(0, "cd src; glomers node 1"))
+        .contains("Glomers' own build, and not the project in " + starter.root().toRealPath());
+  }
+
+  @Test
   void beanInOurPackageIsStillTheLearners() throws Exception {
     starter.writeEcho("", "");
     starter.replaceIn(
