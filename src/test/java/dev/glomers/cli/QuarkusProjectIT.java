@@ -186,6 +186,7 @@ class QuarkusProjectIT {
     // The project's own command contains the classes of its build, which are stale now.
     starter.writeEcho("", "");
     assertThat(run(0, "target/glomers check 1")).contains("1-echo passed");
+    assertThat(run(0, "target/glomers simulate 1")).contains("your challenge my-echo");
   }
 
   @Test

@@ -20,7 +20,8 @@ import java.util.Optional;
  * a project's build   plain JVM        its own classes    its own classes
  * </pre>
  *
- * <p>A full build also takes the place of a quick build that is not possible.
+ * <p>A full build also takes the place of a quick build that is not possible. After an edit, a
+ * project's build hands every command to a plain JVM.
  *
  * @param arguments the command line, for another process
  */
@@ -71,10 +72,8 @@ public record ProjectCommands(BeanProject project, List<String> arguments, Start
 
   private int runAsBuilt(Work<Integer> command) throws IOException {
     boolean isOwnProject = Installation.find().project().equals(project.root());
-    if (isOwnProject && !hasCurrentClasses() && !new FullBuild(project).isUpToDate()) {
-      Notice.print("this command runs the last build, and the source has changed since");
-    }
-    return command.run();
+    boolean isStale = isOwnProject && !hasCurrentClasses() && !new FullBuild(project).isUpToDate();
+    return isStale ? PlainJvm.run(project, arguments) : command.run();
   }
 
   private int runInFullBuild() throws IOException {
