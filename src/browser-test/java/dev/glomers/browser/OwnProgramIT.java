@@ -9,6 +9,7 @@ import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,24 @@ class OwnProgramIT {
 
     tab.page.click("#home");
     tab.assertShows("#parts small:has-text('2-unique-ids')", "our tuned solution");
+  }
+
+  @Test
+  @Requires({Tool.GO, Tool.NODE})
+  void actionAfterAnEditShowsTheWholeRunOfTheNewBuild() throws Exception {
+    assertThat(startGlomers("init", "go").waitFor()).isZero();
+    GoNodes.useStandInLibrary(project);
+    open(startGlomers("watch", "1", "--go", "./cmd/echo", "--at", "4"));
+    Object firstHash = tab.page.evaluate("view.address.get('module')");
+
+    Files.writeString(
+        project.resolve("cmd/echo/edit.go"), "package main\nfunc init() { println(2222) }\n");
+    tab.node("n0").click();
+    clickForNewRun("#ask button");
+
+    tab.assertShows("#banner", "Your node has changed");
+    assertThat(tab.page.evaluate("view.address.get('module')")).isNotEqualTo(firstHash);
+    assertThat((String) tab.page.evaluate("JSON.stringify(view.run.events)")).contains("n0: 2222");
   }
 
   @Test

@@ -39,6 +39,16 @@ async function load(address, complaint, from = 0) {
     if (event[0] === "failed") return fail(event[2]);
     if (event[0] !== "setting") return run.take(event);
     if (view.asked !== mine) return mine.abort();
+    const hash = event[2].module_hash?.slice(0, 12);
+    if (hash && hash !== address.get("module")) {
+      address.set("module", hash);
+      view.notice = "Your node has changed. This run is of the new build.";
+      // The events before `from` are of the earlier build.
+      if (from) {
+        mine.abort();
+        return load(address, complaint);
+      }
+    }
     before.abort();
     loading = mine;
     run = new Run(event[2]);

@@ -9,12 +9,14 @@ import java.util.function.BiFunction;
  * The user's WebAssembly module, as far as the visualizer needs to know it.
  *
  * @param name the short name that the visualizer shows in place of a solution
+ * @param sha256 the hash of the module, in hexadecimal
  * @param commandLine the options that select the module, for the end of a command and after a space
  * @param faults the names of the faults that can be injected into the module's nodes
  * @param simulationOf creates the module's simulation from a test and a variation of the timing
  */
 public record ModuleView(
     String name,
+    String sha256,
     String commandLine,
     List<String> faults,
     BiFunction<OfficialTest, Integer, Simulation> simulationOf) {}

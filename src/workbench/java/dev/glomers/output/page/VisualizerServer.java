@@ -9,6 +9,7 @@ import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.glomers.support.error.BuildFailure;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -57,7 +58,7 @@ public final class VisualizerServer implements AutoCloseable {
      * @return an action that streams the run's events to a sink, and blocks until it has finished
      * @throws RuntimeException if the address is invalid; the message is shown to the user
      */
-    Consumer<EventSink> open(RunAddress address);
+    Consumer<EventSink> open(RunAddress address) throws IOException;
 
     /**
      * Injects a fault or a request into a live run immediately. Simulated runs do not support this
@@ -137,8 +138,9 @@ public final class VisualizerServer implements AutoCloseable {
     Consumer<EventSink> run;
     try {
       run = runSource.open(RunAddress.parse(query));
-    } catch (RuntimeException e) {
-      sendError(exchange, HTTP_BAD_REQUEST, String.valueOf(e.getMessage()));
+    } catch (IOException | RuntimeException e) {
+      String output = e instanceof BuildFailure build ? String.join("\n", build.output()) : "";
+      sendError(exchange, HTTP_BAD_REQUEST, (e.getMessage() + "\n" + output).strip());
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson; charset=utf-8");

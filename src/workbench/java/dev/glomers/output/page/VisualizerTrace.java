@@ -140,6 +140,7 @@ final class VisualizerTrace implements Trace {
     setting.put("again", replayCommand);
     if (module != null) {
       setting.put("module", module.name());
+      setting.put("module_hash", module.sha256());
       setting.put("module_options", module.commandLine());
       setting.put("faults", module.faults());
     }

@@ -68,6 +68,17 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
     }
   }
 
+  /** Builds the program again. If the module has changed, closes this one and returns the new. */
+  public SimulatedModule rebuild() throws IOException {
+    WasmModule built = ModuleLoader.load(program);
+    if (built.sha256().equals(sha256())) {
+      return this;
+    }
+    EnginePool newEngines = new EnginePool(NodeJs.find(), built, program.arguments());
+    close();
+    return new SimulatedModule(program, built, newEngines, variationOf);
+  }
+
   /** Returns the same nodes with other timings, as a replay needs them. They share the engines. */
   public SimulatedModule withTiming(ToIntFunction<OfficialTest> variationOfTest) {
     return new SimulatedModule(program, module, engines, variationOfTest);
@@ -138,7 +149,7 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
   public ModuleView toView() {
     List<String> faults = new WasmPlatform(engines).faults();
     String commandLine = " " + ReplayCommand.formatProgram(program);
-    return new ModuleView(program.shortName(), commandLine, faults, this::simulation);
+    return new ModuleView(program.shortName(), sha256(), commandLine, faults, this::simulation);
   }
 
   @Override

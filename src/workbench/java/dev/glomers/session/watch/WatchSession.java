@@ -40,7 +40,8 @@ public final class WatchSession {
       ListenAddress listenAddress,
       Runnable waitForExit)
       throws IOException {
-    try (SimulatedModule module = program == null ? null : SimulatedModule.build(program)) {
+    SimulatedModule module = program == null ? null : SimulatedModule.build(program);
+    try (ServedModule served = module == null ? null : new ServedModule(module)) {
       ModuleView view = module == null ? null : module.toView();
       if (module != null) {
         selectModule(address, module, saved);
@@ -59,7 +60,7 @@ public final class WatchSession {
         String name = view == null ? run.part().challenge() : view.name();
         started = Map.of("part", run.part().name(), "name", name, "address", address.toString());
       }
-      try (VisualizerServer server = serve(listenAddress, view, started)) {
+      try (VisualizerServer server = serve(listenAddress, served, started)) {
         Notice.print(
             "the nodes run " + WhoseNodes.nameOf(run.part(), Optional.ofNullable(program)));
         System.out.println(server.url() + "#" + address);
@@ -90,12 +91,15 @@ public final class WatchSession {
    * @param started describes the user's program; see {@link VisualizerHtml#forServer}
    */
   public static VisualizerServer serve(
-      ListenAddress listenAddress, @Nullable ModuleView module, Map<String, String> started) {
+      ListenAddress listenAddress, @Nullable ServedModule module, Map<String, String> started)
+      throws IOException {
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return listenAddress.listen(
         VisualizerHtml.forServer(Parts.find().matching(PartSelector.ALL), started),
         address -> {
-          SimulatedRun run = toRun(address.withTunedAsDefault(), module);
+          ModuleView view =
+              module != null && address.needsModule() ? module.buildFor(address) : null;
+          SimulatedRun run = toRun(address.withTunedAsDefault(), view);
           return sink -> new ServedRun(run, sink).stream();
         });
   }
