@@ -10,6 +10,7 @@ import dev.glomers.session.beans.RefusedWiring;
 import dev.glomers.support.files.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -113,6 +114,25 @@ class QuarkusProjectIT {
         "src/main/java/org/acme/EchoNode.java", "package org.acme", "package dev.glomers.mine");
 
     assertThat(run(0, "glomers simulate 1")).contains("your challenge my-echo");
+  }
+
+  @Test
+  @Timeout(300)
+  void visualizerRefusesToRunTheBeansFromBeforeAnEdit() throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder(Shell.glomersCommand("watch", "1")).directory(starter.root().toFile());
+    command.environment().putAll(variables);
+    Process watch = command.start();
+    try {
+      URI run = URI.create(watch.inputReader().readLine().replace("#", "run?"));
+      assertThat(WatchServerFixture.get(run).statusCode()).isEqualTo(200);
+
+      saveEcho("");
+
+      assertThat(WatchServerFixture.get(run).body()).contains("start glomers watch again");
+    } finally {
+      watch.destroyForcibly();
+    }
   }
 
   /** Replaces the file in one step, so that the watcher never sees half of it. */

@@ -16,8 +16,13 @@ import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.SavedFailure;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.files.FileSnapshot;
+import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.text.Notice;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +98,7 @@ public final class WatchSession {
   public static VisualizerServer serve(
       ListenAddress listenAddress, @Nullable ServedModule module, Map<String, String> started)
       throws IOException {
+    FileSnapshot loadedBeans = snapshotOfBeans();
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return listenAddress.listen(
         VisualizerHtml.forServer(Parts.find().matching(PartSelector.ALL), started),
@@ -100,8 +106,18 @@ public final class WatchSession {
           ModuleView view =
               module != null && address.needsModule() ? module.buildFor(address) : null;
           SimulatedRun run = toRun(address.withTunedAsDefault(), view);
+          // This process keeps the beans that it has loaded, even if their project is built again.
+          UserError.throwUnless(
+              view != null || snapshotOfBeans().equals(loadedBeans),
+              "The Java source has changed. To run it, start glomers watch again.");
           return sink -> new ServedRun(run, sink).stream();
         });
+  }
+
+  private static FileSnapshot snapshotOfBeans() throws IOException {
+    Path sources = ApplicationClasses.installation().project().resolve("src/main/java");
+    return FileSnapshot.of(
+        List.of(sources), path -> path.toFile().isFile() && !path.toString().endsWith(".java"));
   }
 
   private static SimulatedRun toRun(RunAddress address, @Nullable ModuleView module) {
