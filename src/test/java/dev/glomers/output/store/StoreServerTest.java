@@ -139,6 +139,18 @@ class StoreServerTest {
     assertThat(request(method, "/", host)).startsWith("HTTP/1.1 " + status);
   }
 
+  @Test
+  void serverOnAllInterfacesChecksTheHostNameToo() throws IOException {
+    server.close();
+    server = new StoreServer(new InetSocketAddress(0), new ResultStore(directory));
+
+    assertThat(request("GET", "/", "foreign.example:8080")).startsWith("HTTP/1.1 403");
+    for (String host :
+        List.of("localhost", "172.17.0.2", InetAddress.getLocalHost().getHostName())) {
+      assertThat(request("GET", "/", host + ":8080")).startsWith("HTTP/1.1 200");
+    }
+  }
+
   private void store(String path, String content) throws IOException {
     Path file = directory.resolve("store").resolve(path);
     Files.createDirectories(file.getParent());

@@ -10,7 +10,9 @@ import dev.glomers.output.page.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -24,9 +26,9 @@ import java.util.regex.Pattern;
  * and {@code GET /files/<path>} returns a file or lists a directory within the store.
  *
  * <p>The URLs have no secret token, so that they can be bookmarked. To stop a foreign web site from
- * reading the store through DNS rebinding, a server on the loopback interface checks the {@code
- * Host} header instead. Stored pages may quote a node's output, so they run in a sandbox, from
- * which they cannot read other files.
+ * reading the store through DNS rebinding, the server checks the {@code Host} header instead.
+ * Stored pages may quote a node's output, so they run in a sandbox, from which they cannot read
+ * other files.
  */
 public final class StoreServer implements AutoCloseable {
   /** The media types by file extension. All other files, such as logs and EDN, are plain text. */
@@ -70,7 +72,9 @@ public final class StoreServer implements AutoCloseable {
     String path = exchange.getRequestURI().getPath();
     if (!hasAllowedHost(exchange)) {
       WebServer.sendError(
-          exchange, HTTP_FORBIDDEN, "unexpected host name; open the URL that the command printed");
+          exchange,
+          HTTP_FORBIDDEN,
+          "unexpected host name; use an IP address, or the name after --host");
     } else if (!exchange.getRequestMethod().equals("GET")) {
       WebServer.sendError(exchange, HTTP_BAD_METHOD, "method not allowed; use GET");
     } else if (path.equals("/")) {
@@ -83,9 +87,17 @@ public final class StoreServer implements AutoCloseable {
   private boolean hasAllowedHost(HttpExchange exchange) {
     String header = Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Host"), "");
     String host = header.replaceFirst(":\\d+$", "");
-    return !socket.getAddress().isLoopbackAddress()
-        || host.equalsIgnoreCase(socket.getHostString())
-        || LOCAL_HOST.matcher(host).matches();
+    return host.equalsIgnoreCase(socket.getHostString())
+        || LOCAL_HOST.matcher(host).matches()
+        || isNameOfThisMachine(host);
+  }
+
+  private static boolean isNameOfThisMachine(String host) {
+    try {
+      return host.equalsIgnoreCase(InetAddress.getLocalHost().getHostName());
+    } catch (UnknownHostException unresolvable) {
+      return false;
+    }
   }
 
   private void sendEntry(HttpExchange exchange, String urlPath) throws IOException {
