@@ -2,18 +2,24 @@ package dev.glomers.config;
 
 import dev.glomers.config.source.FileNames;
 import dev.glomers.config.source.Ordinals;
+import dev.glomers.support.text.Secrets;
 import io.quarkus.runtime.LaunchMode;
+import io.smallrye.common.expression.Expression;
+import io.smallrye.common.expression.Expression.Flag;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SysPropConfigSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Sorts the values of a configuration by where they come from.
+ * Sorts the values of a configuration by where they come from. All returned values are meant to be
+ * shown or stored, so they have references in place of {@link Secrets}.
  *
  * @param declared the names of the properties that the application declares
  */
@@ -31,7 +37,7 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
         settings.putIfAbsent(property, config.getConfigValue(property));
       }
     }
-    return List.copyOf(settings.values());
+    return settings.values().stream().map(value -> value.withValue(conceal(value))).toList();
   }
 
   private boolean isSetByUser(String property) {
@@ -46,7 +52,7 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
     }
     // The environment and the JVM's properties are full of entries for other purposes.
     boolean isSharedWithOtherPrograms =
-        value.getConfigSourceName().matches("SysPropConfigSource|EnvConfigSource.*|.*\\.env");
+        isVariable(value) || value.getConfigSourceName().equals(SysPropConfigSource.NAME);
     return !isSharedWithOtherPrograms
         || property.startsWith("quarkus.")
         || CommandLineProperties.get().containsKey(property);
@@ -54,7 +60,8 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
 
   /**
    * Returns the declared properties whose values do not follow from the project's files and the
-   * given profile. They come from an additional profile, the working directory or a higher source.
+   * given profile. They come from an additional profile, the working directory or a higher source,
+   * or they refer to a variable.
    */
   public Map<String, String> overridesOf(String profile) {
     int minOrdinal = Ordinals.ofTranslation(Ordinals.WORKING_DIRECTORY);
@@ -62,12 +69,44 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
     additionalProfiles.removeAll(List.of(profile, LaunchMode.PROD_PROFILE));
     Map<String, String> overrides = new TreeMap<>();
     for (ConfigValue value : declaredSettings()) {
+      String concealed = conceal(value);
       if (value.getConfigSourceOrdinal() >= minOrdinal
+          || !concealed.equals(value.getValue())
           || additionalProfiles.stream().anyMatch(additional -> comesFrom(additional, value))) {
-        overrides.put(value.getName(), value.getValue());
+        // A property such as API_KEY must not refer to itself. In lower case, the reference finds
+        // only the variable.
+        boolean isCycle = concealed.equals("${" + value.getName() + "}");
+        overrides.put(value.getName(), isCycle ? concealed.toLowerCase(Locale.ROOT) : concealed);
       }
     }
     return overrides;
+  }
+
+  /** Returns a value whose expressions are expanded, except for the references to secrets. */
+  private String conceal(ConfigValue value) {
+    String raw = Objects.requireNonNullElse(value.getRawValue(), "${" + value.getName() + "}");
+    String expanded = Objects.requireNonNullElse(value.getValue(), raw);
+    if (isVariable(value)) {
+      return Secrets.concealVariable(value.getNameProfiled(), expanded);
+    } else if (expanded.equals(raw) || Secrets.isOwnSetting(value.getName())) {
+      return expanded;
+    }
+    // These are the flags and the escape with which SmallRye Config expands a value.
+    Flag[] flags = {Flag.LENIENT_SYNTAX, Flag.NO_TRIM, Flag.NO_SMART_BRACES, Flag.DOUBLE_COLON};
+    return Expression.compile(raw.replace("\\$", "$$"), flags)
+        .evaluate(
+            (reference, text) -> {
+              ConfigValue target = config.getConfigValue(reference.getKey());
+              if (target.getValue() == null && reference.hasDefault()) {
+                reference.expandDefault();
+              } else {
+                text.append(conceal(target));
+              }
+            });
+  }
+
+  private static boolean isVariable(ConfigValue value) {
+    return String.valueOf(value.getConfigSourceName()).matches("EnvConfigSource.*|.*\\.env");
   }
 
   private static boolean comesFrom(String profile, ConfigValue value) {

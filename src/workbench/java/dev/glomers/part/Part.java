@@ -6,6 +6,8 @@ import dev.glomers.config.ThreadConfig;
 import dev.glomers.config.ValueOrigins;
 import dev.glomers.config.required.RequiredProperties;
 import dev.glomers.config.source.Ordinals;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Secrets;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigValidationException;
@@ -20,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -170,11 +174,26 @@ public final class Part implements ThreadConfig.Owner {
   /**
    * Returns a copy of this part in which the given properties override all other sources, and those
    * of earlier calls. A property has the same effect here as in a {@code -D} option.
+   *
+   * @throws UserError if a property refers to a variable that is not set. The property would
+   *     otherwise get its default, and a saved failure would seem to be fixed.
    */
   public Part with(Map<String, String> properties) {
     Map<String, String> merged = new TreeMap<>(givenProperties);
     merged.putAll(properties);
-    return new Part(name, files, Collections.unmodifiableMap(merged));
+    Part changed = new Part(name, files, Collections.unmodifiableMap(merged));
+    properties.forEach(changed::requireVariables);
+    return changed;
+  }
+
+  /** Checks each reference of the form <code>${NAME}</code> in a property's value. */
+  private void requireVariables(String property, String value) {
+    for (Matcher variable = Pattern.compile("\\$\\{(\\w+)}").matcher(value); variable.find(); ) {
+      UserError.throwUnless(
+          load().readUnvalidated(variable.group(1)).isPresent(),
+          "this run takes %s from the variable %s, which is not set"
+              .formatted(property, Secrets.toVariableName(variable.group(1))));
+    }
   }
 
   /** Returns the properties that were given to {@link #with}. */
@@ -201,7 +220,7 @@ public final class Part implements ThreadConfig.Owner {
 
   /**
    * Returns each declared property that has a value, and each other property that the user has set
-   * for this application, with the source of its value.
+   * for this application, with the source of its value. A reference stands in place of a secret.
    */
   public List<ConfigValue> settings() {
     return new ValueOrigins(configuration(), PartProperties.names()).settings();
@@ -210,7 +229,8 @@ public final class Part implements ThreadConfig.Owner {
   /**
    * Returns the declared properties whose values do not follow from the project's files and the
    * part's name. They come from the environment, the working directory, an additional profile or
-   * {@link #with}, and are needed to reproduce a run elsewhere.
+   * {@link #with}, and are needed to reproduce a run elsewhere. A reference such as <code>
+   * ${MY_API_KEY}</code> stands in place of a secret.
    */
   public Map<String, String> overridden() {
     return new ValueOrigins(configuration(), PartProperties.names()).overridesOf(name);

@@ -8,6 +8,7 @@ import dev.glomers.config.source.Ordinals;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
+import dev.glomers.support.text.Secrets;
 import dev.glomers.support.text.Spelling;
 import dev.glomers.support.text.TextResources;
 import io.smallrye.config.ConfigValue;
@@ -32,7 +33,7 @@ public final class UnusedSettings {
   public record Setting(String file, String key, String value) {
     @Override
     public String toString() {
-      return key + "=" + value + " in " + shorten(file);
+      return key + "=" + conceal(file, key, value) + " in " + shorten(file);
     }
   }
 
@@ -120,7 +121,11 @@ public final class UnusedSettings {
     return (isSameFile ? "another line of " : "")
         + shorten(source)
         + " sets "
-        + winner.getRawValue();
+        + conceal(source, winner.getNameProfiled(), winner.getRawValue());
+  }
+
+  private static String conceal(String file, String key, String value) {
+    return file.endsWith(".env") ? Secrets.concealVariable(key, value) : value;
   }
 
   /** Returns whether the user evidently wants the override, so that a warning would be noise. */

@@ -1,8 +1,10 @@
 package dev.glomers.config.source;
 
+import static dev.glomers.support.text.Secrets.toVariableName;
+
 import dev.glomers.support.error.InvalidSettingException;
+import dev.glomers.support.text.Secrets;
 import dev.glomers.support.text.Spelling;
-import io.smallrye.config.common.utils.StringUtil;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -48,11 +50,6 @@ public final class Misspellings {
     this.properties = properties;
   }
 
-  /** Converts a name such as {@code glomers.data-dir} to the form {@code GLOMERS_DATA_DIR}. */
-  static String toVariableName(String name) {
-    return StringUtil.replaceNonAlphanumericByUnderscores(name).toUpperCase(Locale.ROOT);
-  }
-
   /**
    * Returns a warning for each {@code GLOMERS_*} variable that resembles no property. Such a
    * variable may belong to the user's own scripts.
@@ -84,7 +81,7 @@ public final class Misspellings {
 
   private List<String> knownVariables() {
     return Stream.concat(properties.get().stream(), LegacyProperties.names().stream())
-        .map(Misspellings::toVariableName)
+        .map(Secrets::toVariableName)
         .toList();
   }
 
@@ -108,7 +105,7 @@ public final class Misspellings {
   List<String> checkLines(ConfigFile file) {
     // Converts a name to the form in which the file's configuration source compares keys.
     UnaryOperator<String> toKey =
-        file.isEnvFile() ? Misspellings::toVariableName : UnaryOperator.identity();
+        file.isEnvFile() ? Secrets::toVariableName : UnaryOperator.identity();
     String correctStart = toKey.apply(PREFIX + ".");
     List<String> warnings = new ArrayList<>();
     List<String> lines = file.text().lines().toList();

@@ -2,6 +2,7 @@ package dev.glomers.config.source;
 
 import static io.smallrye.config.ProfileConfigSourceInterceptor.activeName;
 
+import dev.glomers.support.text.Secrets;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.util.ArrayList;
@@ -82,8 +83,7 @@ public final class Profiles {
    * the environment or a shared file. Returns null if the property is not set.
    */
   public @Nullable String sharedValue(String property) {
-    String value =
-        System.getProperty(property, System.getenv(Misspellings.toVariableName(property)));
+    String value = System.getProperty(property, System.getenv(Secrets.toVariableName(property)));
     if (value != null) {
       return value;
     }

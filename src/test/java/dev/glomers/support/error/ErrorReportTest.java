@@ -167,8 +167,8 @@ class ErrorReportTest {
 
   @Test
   void problemOfAnUnknownFormLosesOnlyItsClassNameAndCode() {
-    assertThat(messageFor(Map.of("glomers.gossip.interval", "${unset}")))
-        .isEqualTo("Could not expand value unset in property glomers.gossip.interval");
+    assertThat(messageFor(Map.of("glomers.gossip.interval", "${not.set}")))
+        .isEqualTo("Could not expand value not.set in property glomers.gossip.interval");
   }
 
   private static Throwable failureToRead(String name, String value) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Prints the settings of a part as a properties file, for {@code glomers config}. Each setting
@@ -47,8 +46,7 @@ public final class ConfigReport {
         previousHeading = heading;
       }
       String profile = setting.getProfile() == null ? "" : "%" + setting.getProfile() + ".";
-      String value = Objects.requireNonNullElse(setting.getValue(), setting.getRawValue());
-      printProperty(profile + setting.getName() + "=" + value, out);
+      printProperty(profile + setting.getName() + "=" + setting.getValue(), out);
       for (Overridden other : overridden) {
         if (other.winner().getName().equals(setting.getName())) {
           printComment("instead of " + other.setting(), out);

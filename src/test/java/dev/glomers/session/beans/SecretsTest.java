@@ -1,0 +1,129 @@
+package dev.glomers.session.beans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.glomers.config.DeclaredProperties;
+import dev.glomers.output.report.ConfigReport;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.spec.UnusedSettings;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Secrets;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what we show and store of a project whose bean gets secrets from {@code .env}. */
+class SecretsTest {
+  private static final String SECRET = "madeUpSecret4711";
+
+  @TempDir Path directory;
+  private QuarkusStarter starter;
+
+  @BeforeEach
+  void writeStarter() throws IOException {
+    starter = QuarkusStarter.writeTo(directory);
+  }
+
+  private void declare(String property) throws IOException {
+    starter.writeEcho(
+        "@ConfigProperty(name = \"%s\", defaultValue = \"none\") String key;".formatted(property),
+        "");
+  }
+
+  private void writeEnvFile(String text) throws IOException {
+    Files.writeString(directory.resolve(".env"), text);
+  }
+
+  private <T> T withPart(Function<Part, T> action) throws Exception {
+    return QuickBuild.runWith(starter.project(), () -> action.apply(Parts.find().get("1")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "my.api-key,     MY_API_KEY,       ${MY_API_KEY}",
+    "my.api-key,     my.api-key,       ${MY_API_KEY}",
+    "my.api-key,     _PROD_MY_API_KEY, ${_PROD_MY_API_KEY}",
+    "glomers.token,  GLOMERS_TOKEN,    ${GLOMERS_TOKEN}",
+    "API_KEY,        API_KEY,          ${api_key}"
+  })
+  void recordedReferenceGivesTheSecretBack(String property, String variable, String reference)
+      throws Exception {
+    declare(property);
+    writeEnvFile(variable + "=" + SECRET);
+
+    Map<String, String> recorded = withPart(Part::overridden);
+
+    assertThat(recorded).isEqualTo(Map.of(property, reference));
+    Map<String, String> recordedAgain = withPart(part -> part.with(recorded).overridden());
+    assertThat(recordedAgain).isEqualTo(recorded);
+    String replayed =
+        withPart(part -> part.with(recorded).configuration().getValue(property, String.class));
+    assertThat(replayed).isEqualTo(SECRET);
+  }
+
+  @Test
+  void expressionIsExpandedExceptForItsSecretAndOurOwnSettingKeepsItsValue() throws Exception {
+    declare("my.url");
+    starter.addProperties("my.url=${my.user}:${PASSWORD:none}@${my.host:db}\nmy.user=me");
+    writeEnvFile("PASSWORD=" + SECRET + "\nGLOMERS_GOSSIP_GUARD=7ms");
+
+    Map<String, String> recorded = withPart(Part::overridden);
+
+    assertThat(recorded)
+        .isEqualTo(Map.of("my.url", "me:${PASSWORD}@db", "glomers.gossip.guard", "7ms"));
+  }
+
+  @Test
+  void replayWithoutTheVariableNamesIt() throws IOException {
+    declare("my.api-key");
+
+    assertThatThrownBy(() -> withPart(part -> part.with(Map.of("my.api-key", "${MY_API_KEY}"))))
+        .isInstanceOf(UserError.class)
+        .hasMessageContaining("the variable MY_API_KEY, which is not set");
+  }
+
+  @Test
+  void listOfSettingsAndWarningsHaveNoSecret() throws Exception {
+    declare("my.api-key");
+    starter.addProperties("my.api-key=none");
+    writeEnvFile("my.api-key=%s\nQUARKUS_DATASOURCE_PASSWORD=%<s".formatted(SECRET));
+
+    assertThat(withPart(SecretsTest::printConfig).lines())
+        .contains("my.api-key=${MY_API_KEY}")
+        .noneMatch(line -> line.contains(SECRET));
+    assertThat(withPart(part -> printConfig(part.with(Map.of("my.api-key", "other")))).lines())
+        .anyMatch(line -> line.contains("instead of my.api-key=${MY_API_KEY}"))
+        .noneMatch(line -> line.contains(SECRET));
+    List<String> warnings =
+        withPart(part -> new UnusedSettings(Parts.find()).warnings(List.of(part)));
+    assertThat(warnings).singleElement().asString().endsWith(".env sets ${MY_API_KEY}");
+  }
+
+  private static String printConfig(Part part) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ConfigReport.print(part, new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8)));
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void everyPropertyThatWeDeclareIsOurOwnSetting() {
+    assertThat(DeclaredProperties.all())
+        .filteredOn(name -> name.startsWith("glomers."))
+        .isNotEmpty()
+        .allMatch(Secrets::isOwnSetting);
+  }
+}
