@@ -10,6 +10,8 @@ import dev.glomers.session.check.report.CheckReport;
 import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.files.FileSnapshot;
+import dev.glomers.support.text.Sha256;
 import dev.glomers.sweep.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,8 +19,10 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,6 +223,31 @@ class CheckTest {
     assertThat(machine.notices)
         .contains(
             "testing 1-echo again, because ./z, ./a/1, ./a/2 and 2 other inputs have changed");
+  }
+
+  @Test
+  void upgradeFromRelease188f64cKeepsTheProgressAndRemovesAllPlainHashes() throws IOException {
+    machine.write(FILE, "bin=node.py");
+    machine.writeScript("node.py", "solves:1");
+    String plain = Sha256.of("a password");
+    String entry =
+        """
+        {"program": "{bin=node.py}", "hash": "%s", "verdict": "PASSED",
+         "isSimulated": false, "figures": {}, "isWeak": false, "caveats": []}
+        """;
+    machine.write(".glomers-cache/1-echo.result.json", entry.formatted(plain));
+    for (String file : List.of("1-echo.inputs", "6c-txn.inputs", "file-hashes")) {
+      machine.write(".glomers-cache/" + file, "{\"./.env\": \"%s\"}".formatted(plain));
+    }
+
+    assertThat(printed(machine.check(""))).contains("1-echo (passed)*");
+    assertThat(textOfCache()).doesNotContain(plain);
+  }
+
+  private String textOfCache() throws IOException {
+    try (Stream<Path> files = Files.walk(root.resolve(".glomers-cache"))) {
+      return files.map(FileSnapshot::readStart).collect(Collectors.joining());
+    }
   }
 
   @Test

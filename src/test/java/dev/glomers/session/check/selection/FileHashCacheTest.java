@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which files a check reads again. A write behind an old snapshot reveals such a read. */
 class FileHashCacheTest {
   @TempDir Path root;
+  @TempDir Path keyDirectory;
   private Path file;
   private FileSnapshot snapshot;
   private Instant now;
@@ -36,7 +37,8 @@ class FileHashCacheTest {
 
   private Map<Path, String> hashInNewCheck(FileSnapshot files) {
     ProgressStore store = new ProgressStore(CacheDirectory.ofProject(root));
-    return new FileHashCache(store, Clock.fixed(now, ZoneOffset.UTC)).hashAll(files);
+    HashKey key = HashKey.readOrCreate(keyDirectory);
+    return new FileHashCache(store, key, Clock.fixed(now, ZoneOffset.UTC)).hashAll(files);
   }
 
   @Test
@@ -71,7 +73,7 @@ class FileHashCacheTest {
   @ValueSource(strings = {"", "null", "[1]", "{\"a\": null}", "{\"a"})
   void damagedCacheIsHarmless(String text) throws IOException {
     Map<Path, String> first = hashInNewCheck(snapshot);
-    Files.writeString(root.resolve(".glomers-cache/file-hashes"), text);
+    Files.writeString(root.resolve(".glomers-cache/keyed-file-hashes"), text);
 
     assertThat(hashInNewCheck(snapshot)).isEqualTo(first);
   }

@@ -27,13 +27,15 @@ final class FileHashCache {
   private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
   private final ProgressStore store;
+  private final HashKey key;
   private final Clock clock;
 
   /** The stamp of each file followed by its hash, by the file's path. Null until the first use. */
   private @Nullable Map<String, String> entries;
 
-  FileHashCache(ProgressStore store, Clock clock) {
+  FileHashCache(ProgressStore store, HashKey key, Clock clock) {
     this.store = store;
+    this.key = key;
     this.clock = clock;
   }
 
@@ -55,7 +57,7 @@ final class FileHashCache {
         if (stamp.isPresent() && entry.startsWith(stamp.get())) {
           hashes.put(file, entry.substring(stamp.get().length()));
         } else {
-          String hash = snapshot.hashOf(file);
+          String hash = key.hash(snapshot.hashOf(file));
           hashes.put(file, hash);
           stamp.ifPresent(known -> newEntries.put(file.toString(), known + hash));
         }

@@ -12,18 +12,24 @@ import java.util.stream.Stream;
 /**
  * Identifies one version of everything on which the pass of a part depends.
  *
- * @param byName the hash of each input, by the name by which the user knows that input
+ * @param byName the {@linkplain HashKey keyed} hash of each input, by the name by which the user
+ *     knows that input
  */
 record InputHashes(SortedMap<String, String> byName) {
   /** Stands for a file that was written during the tests. No content has this hash. */
   static final String UNKNOWN = "unknown";
 
-  /** A variable may hold a password, which a whole hash would expose to a search by brute force. */
+  /** The input that stands for the {@link HashKey}. If the key changes, every hash does. */
+  static final String KEY = "the user or the machine";
+
   private static final int ABBREVIATED_LENGTH = 4;
 
-  /** Returns one hash of all inputs. This hash alone decides whether a pass holds. */
+  /**
+   * Returns one hash of all inputs. This hash alone decides whether a pass holds. Its prefix
+   * distinguishes it from the plain hashes of earlier releases.
+   */
   String combined() {
-    return Sha256.of(byName.toString());
+    return "keyed-" + Sha256.of(byName.toString());
   }
 
   /** Returns the first digits of each hash, which nearly always suffice to name a changed input. */
@@ -41,6 +47,9 @@ record InputHashes(SortedMap<String, String> byName) {
    */
   List<String> changedSince(Map<String, String> earlier) {
     Map<String, String> present = abbreviated();
+    if (!Objects.equals(present.get(KEY), earlier.get(KEY))) {
+      return List.of(KEY);
+    }
     return Stream.concat(byName.keySet().stream(), earlier.keySet().stream())
         .filter(name -> !Objects.equals(present.get(name), earlier.get(name)))
         .distinct()

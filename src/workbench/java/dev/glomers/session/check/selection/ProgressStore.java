@@ -11,12 +11,14 @@ import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Passed;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.TextFiles;
 import dev.glomers.sweep.Verdict;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +30,13 @@ import java.util.stream.Stream;
  * the same time keep each other's results. A part whose file is missing or damaged is tested again.
  */
 final class ProgressStore {
-  /** The one file in which release 1b6999d kept all parts. It is read, but never written. */
+  /** The one file in which release 1b6999d kept all parts. It gets no new results. */
   private static final String LEGACY_FILE = "results.json";
 
   /** The hashes of older releases cannot be compared with ours, so their passes are outdated. */
   private static final String LEGACY_HASH = "legacy";
 
-  private static final String FILE_HASHES = "file-hashes";
+  private static final String FILE_HASHES = "keyed-file-hashes";
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
@@ -100,6 +102,29 @@ final class ProgressStore {
 
   ProgressStore(CacheDirectory directory) {
     this.directory = directory;
+  }
+
+  /**
+   * Removes the hashes that releases up to 188f64c have computed without a {@link HashKey}. Their
+   * passes remain as the learner's progress, but are outdated.
+   */
+  void removePlainHashes() {
+    try (Stream<Path> files = Files.list(directory.path())) {
+      for (Path file : files.toList()) {
+        String name = String.valueOf(file.getFileName());
+        if (name.equals("file-hashes") || name.endsWith(".inputs")) {
+          Files.deleteIfExists(file);
+        } else if (name.equals(LEGACY_FILE) || name.endsWith(".result.json")) {
+          String text = FileSnapshot.readStart(file);
+          String cleaned = text.replaceAll("\"\\p{XDigit}{64}\"", "\"outdated\"");
+          if (!cleaned.equals(text)) {
+            TextFiles.replace(file, cleaned);
+          }
+        }
+      }
+    } catch (IOException missingOrReadOnly) {
+      // The next write reports a cache that cannot be written.
+    }
   }
 
   Optional<Entry> find(Part part) {
@@ -178,6 +203,6 @@ final class ProgressStore {
   }
 
   private static String inputsFileOf(Part part) {
-    return part.name() + ".inputs";
+    return part.name() + ".keyed-inputs";
   }
 }

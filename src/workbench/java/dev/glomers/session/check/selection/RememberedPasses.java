@@ -9,7 +9,6 @@ import dev.glomers.session.check.selection.ProgressStore.Entry;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.support.installation.BuildVersion;
-import dev.glomers.support.text.Sha256;
 import dev.glomers.sweep.Verdict;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -30,26 +29,31 @@ final class RememberedPasses {
 
   private final Path root;
   private final Optional<ProgressStore> store;
+  private final HashKey key = HashKey.ofUser();
   private final FileHashCache fileHashes;
 
   RememberedPasses(Path root, CacheDirectory cache, boolean isOfProject) {
     this.root = root;
     ProgressStore ofProject = new ProgressStore(cache);
     store = isOfProject ? Optional.of(ofProject) : Optional.empty();
-    fileHashes = new FileHashCache(ofProject, Clock.systemUTC());
+    ofProject.removePlainHashes();
+    fileHashes = new FileHashCache(ofProject, key, Clock.systemUTC());
   }
 
   /** Returns the hashes that a pass must have to hold. It reads the files that have changed. */
   InputHashes hash(Part part, Inputs inputs) {
     SortedMap<String, String> hashes = new TreeMap<>(inputs.values());
     hashes.put(GLOMERS, BuildVersion.text());
+    hashes.put(InputHashes.KEY, "");
     hashes.put(
         "the configuration of the tests",
         new Ladder(part).describeSettings()
             + part.givenProperties()
-            + part.overridden()
+            + part.overridden().keySet().stream()
+                .map(name -> name + "=" + part.configuration().getConfigValue(name).getValue())
+                .toList()
             + CommandLineProperties.get());
-    hashes.replaceAll((name, value) -> Sha256.of(value));
+    hashes.replaceAll((name, value) -> key.hash(value));
     fileHashes.hashAll(inputs.files()).forEach((file, hash) -> hashes.put(nameOf(file), hash));
     return new InputHashes(hashes);
   }
