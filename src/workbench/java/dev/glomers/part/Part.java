@@ -42,6 +42,7 @@ public final class Part implements ThreadConfig.Owner {
   private final List<ConfigSource> files;
   private final Map<String, String> givenProperties;
   private @Nullable Configuration configuration;
+  private @Nullable Boolean hasSecrets;
 
   /**
    * Creates a part. {@link Parts#get} is the usual way to obtain one.
@@ -234,6 +235,14 @@ public final class Part implements ThreadConfig.Owner {
    */
   public Map<String, String> overridden() {
     return new ValueOrigins(configuration(), PartProperties.names()).overridesOf(name);
+  }
+
+  /** Returns whether a declared property, other than our own, takes its value from a variable. */
+  public synchronized boolean hasSecrets() {
+    if (hasSecrets == null) {
+      hasSecrets = overridden().values().stream().anyMatch(value -> value.contains("${"));
+    }
+    return hasSecrets;
   }
 
   @Override

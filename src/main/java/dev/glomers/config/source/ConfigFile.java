@@ -1,5 +1,6 @@
 package dev.glomers.config.source;
 
+import dev.glomers.support.text.Secrets;
 import dev.glomers.support.text.TextFiles;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.EnvConfigSource;
@@ -78,7 +79,9 @@ public record ConfigFile(String name, String text) {
     if (!isEnvFile()) {
       return new MapBackedConfigSource(name, parse(), ordinal) {};
     }
-    return new EnvConfigSource(parse(), ordinal) {
+    Map<String, String> lines = parse();
+    Secrets.addEnvFile(lines);
+    return new EnvConfigSource(lines, ordinal) {
       @Override
       public String getName() {
         return name();

@@ -1,6 +1,7 @@
 package dev.glomers.support.error;
 
 import dev.glomers.support.text.Notice;
+import dev.glomers.support.text.Secrets;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
@@ -22,10 +23,10 @@ public final class ErrorReport {
 
   /**
    * Matches SmallRye Config's message about a malformed value. The groups are the property's name,
-   * the quoted value and the converter's reason.
+   * the value and the converter's reason.
    */
   private static final Pattern MALFORMED_VALUE =
-      Pattern.compile("The config property (\\S+) .*?(\".*\") threw .*? being converted (.*)");
+      Pattern.compile("The config property (\\S+) .*?\"(.*)\" threw .*? being converted (.*)");
 
   /**
    * Matches SmallRye Config's two messages about a converter that returned null, with the name. The
@@ -98,14 +99,22 @@ public final class ErrorReport {
 
   /**
    * Rewords one message of SmallRye Config for a user. A message of an unknown form only loses its
-   * exception class names, error codes and line breaks.
+   * exception class names, error codes and line breaks. Secrets become references.
    */
   public static String rewordConfigProblem(String problem) {
-    String text = problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "").replaceAll("\\R", " ");
+    String text =
+        Secrets.concealIn(problem)
+            .replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "")
+            .replaceAll("\\R", " ");
     Matcher malformed = MALFORMED_VALUE.matcher(text);
     if (malformed.matches()) {
-      return "%s: cannot read %s: %s"
-          .formatted(malformed.group(1), malformed.group(2), adviceFor(malformed.group(3)));
+      String name = malformed.group(1);
+      String value = malformed.group(2);
+      String shown = Secrets.isOwnSetting(name) ? value : Secrets.concealValue(value);
+      // A converter's reason may repeat the value, or a piece of it.
+      String advice = adviceFor(malformed.group(3));
+      boolean mayLeak = shown.contains("${") && advice.equals(malformed.group(3));
+      return "%s: cannot read \"%s\"%s".formatted(name, shown, mayLeak ? "" : ": " + advice);
     }
     return text.replaceFirst(EMPTY_VALUE, "$1: the value is missing")
         .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");

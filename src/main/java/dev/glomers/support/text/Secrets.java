@@ -1,7 +1,13 @@
 package dev.glomers.support.text;
 
 import io.smallrye.config.common.utils.StringUtil;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Keeps secrets out of our files and our output. Any environment variable and any line of a {@code
@@ -14,7 +20,19 @@ public final class Secrets {
       "(_\\w+_)?GLOMERS_(CHALLENGE|SOLUTION|DURABILITY|DATA_DIR|DRAIN_TIMEOUT|PARTS|PASS_ENV|HOST"
           + "|(PART|GOSSIP|CONSENSUS|TEXTBOOK|KAFKA|TXN)_.*)";
 
+  /** A shorter value, such as {@code 1} or {@code true}, occurs in many texts by coincidence. */
+  private static final int MIN_DISTINCTIVE_LENGTH = 8;
+
+  /** The lines of all {@code .env} files that this process has read. */
+  private static final Set<Map.Entry<String, String>> ENV_FILE_LINES =
+      ConcurrentHashMap.newKeySet();
+
   private Secrets() {}
+
+  /** Makes the values of a {@code .env} file known as secrets, until the process ends. */
+  public static void addEnvFile(Map<String, String> lines) {
+    ENV_FILE_LINES.addAll(Map.copyOf(lines).entrySet());
+  }
 
   /** Returns whether a property or a variable is one of our own settings, and so is no secret. */
   public static boolean isOwnSetting(String name) {
@@ -24,6 +42,36 @@ public final class Secrets {
   /** Returns what we may write as the value of a variable, or of the property that it sets. */
   public static String concealVariable(String name, String value) {
     return value.isEmpty() || isOwnSetting(name) ? value : "${" + toVariableName(name) + "}";
+  }
+
+  /** Replaces each secret within a text, unless the secret is too short to be recognized. */
+  public static String concealIn(String text) {
+    return conceal(text, MIN_DISTINCTIVE_LENGTH);
+  }
+
+  /**
+   * Does the same as {@link #concealIn}, and also replaces a short secret that is the whole text.
+   */
+  public static String concealValue(String text) {
+    return conceal(text, Math.min(text.length(), MIN_DISTINCTIVE_LENGTH));
+  }
+
+  private static String conceal(String text, int minLength) {
+    if (text.length() < minLength) {
+      return text;
+    }
+    // One value may contain another, so the longest is replaced first.
+    List<Map.Entry<String, String>> found =
+        Stream.concat(System.getenv().entrySet().stream(), ENV_FILE_LINES.stream())
+            .filter(each -> each.getValue().length() >= minLength && text.contains(each.getValue()))
+            .sorted(Comparator.comparingInt(each -> -each.getValue().length()))
+            .toList();
+    String concealed = text;
+    for (Map.Entry<String, String> variable : found) {
+      String value = variable.getValue();
+      concealed = concealed.replace(value, concealVariable(variable.getKey(), value));
+    }
+    return concealed;
   }
 
   /** Converts a name such as {@code glomers.data-dir} to the form {@code GLOMERS_DATA_DIR}. */

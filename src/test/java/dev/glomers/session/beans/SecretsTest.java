@@ -8,23 +8,30 @@ import dev.glomers.output.report.ConfigReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UnusedSettings;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what we show and store of a project whose bean gets secrets from {@code .env}. */
 class SecretsTest {
@@ -117,6 +124,60 @@ class SecretsTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ConfigReport.print(part, new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8)));
     return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"47 11", "first line\\nsecond line"})
+  void errorAboutAMalformedValueDoesNotQuoteASecret(String secret) throws IOException {
+    writeEnvFile("MY_PIN=" + secret);
+
+    assertThatThrownBy(() -> readPin(Integer.class))
+        .hasMessage("my.pin: cannot read \"${MY_PIN}\": write an integer such as 500");
+    assertThatThrownBy(() -> readPin(URI.class)).hasMessage("my.pin: cannot read \"${MY_PIN}\"");
+  }
+
+  private void readPin(Class<?> type) throws Exception {
+    withPart(part -> part.property("my.pin", type, ConfigProperty.UNCONFIGURED_VALUE));
+  }
+
+  @Test
+  void fieldsShowTheStateButNoSecret() throws Exception {
+    starter.writeEcho(
+        """
+        @ConfigProperty(name = "my.pins") List<Integer> pins;
+        @Inject org.eclipse.microprofile.config.Config config;
+        String header; boolean hasReplied;
+        """,
+        "header = \"Bearer \" + config.getValue(\"token\", String.class); hasReplied = true;");
+    writeEnvFile("MY_PINS=47,11\nTOKEN=" + "long".repeat(30));
+
+    Map<String, String> fields = withPart(SecretsTest::readFieldsAfterRun);
+
+    assertThat(fields).isEqualTo(Map.of("header", "\"Bearer ${TOKEN}\"", "hasReplied", "true"));
+  }
+
+  @Test
+  void fieldsShowASettingFromAFile() throws Exception {
+    declare("my.greeting");
+    starter.addProperties("my.greeting=hello");
+
+    Map<String, String> fields = withPart(SecretsTest::readFieldsAfterRun);
+
+    assertThat(fields).isEqualTo(Map.of("key", "\"hello\""));
+  }
+
+  private static Map<String, String> readFieldsAfterRun(Part part) {
+    Map<String, Supplier<Map<String, String>>> readers = new HashMap<>();
+    Trace trace =
+        new Trace() {
+          @Override
+          public void exposedFields(
+              long timeNanos, String node, Supplier<Map<String, String>> reader) {
+            readers.put(node, reader);
+          }
+        };
+    Simulation.of(part, part.tests().get(0).but().timeLimit(1).build()).run(1, trace);
+    return readers.values().iterator().next().get();
   }
 
   @Test

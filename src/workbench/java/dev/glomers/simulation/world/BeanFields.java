@@ -1,6 +1,7 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.support.text.Secrets;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -209,7 +210,9 @@ public final class BeanFields {
     return "[" + (hidden == 0 ? "" : hidden + " more, ") + shown + "]";
   }
 
-  private static String cut(String text) {
+  /** Conceals the secrets in a text before it is shortened, while they can still be recognized. */
+  private static String cut(String whole) {
+    String text = Secrets.concealIn(whole);
     return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH - 1) + "…";
   }
 

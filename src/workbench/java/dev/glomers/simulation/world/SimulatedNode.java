@@ -1,5 +1,7 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.part.CurrentPart;
+import dev.glomers.part.Part;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import dev.glomers.runtime.Challenge;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -124,8 +127,26 @@ public final class SimulatedNode extends ServerNode {
     if (BeanFields.isUserClass(challenge().getClass())) {
       world
           .trace()
-          .exposedFields(nowNanos(), id(), world.recordsDetailsNow() ? this::readFields : Map::of);
+          .exposedFields(nowNanos(), id(), world.recordsDetailsNow() ? newFieldReader() : Map::of);
     }
+  }
+
+  /**
+   * Returns a reader of the new beans' fields. An injected secret may be in any field and in any
+   * form, so the reader of a part with secrets leaves out each field until its value has changed.
+   */
+  private Supplier<Map<String, String>> newFieldReader() {
+    Part part = CurrentPart.get();
+    if (part == null || !part.hasSecrets()) {
+      return this::readFields;
+    }
+    Map<String, String> unchanged = readFields();
+    return () -> {
+      Map<String, String> fields = readFields();
+      unchanged.entrySet().retainAll(fields.entrySet());
+      fields.keySet().removeAll(unchanged.keySet());
+      return fields;
+    };
   }
 
   @SuppressWarnings("ReferenceEquality") // A user's equals method must not run.
