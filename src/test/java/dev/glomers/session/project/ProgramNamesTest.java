@@ -56,6 +56,7 @@ class ProgramNamesTest {
     "3, efficient-ii efficient, 3d=efficient 3e=efficient-ii",
     "5, 10-kafka 8-kafka 9-kafka, 5a=8-kafka 5b=9-kafka 5c=10-kafka",
     "3, broadcast2.py broadcast.py, 3a=broadcast.py 3b=broadcast2.py",
+    "3, multi multi-ft multi-draft, 3b=multi 3c=multi-ft",
     "4, counter-with-crdt counter, 4=counter"
   })
   void eachPartGetsTheProgramWhoseNameFitsBest(String challenge, String paths, String expected) {

@@ -370,7 +370,7 @@ class ProjectTest {
     "3a 3b 3e new, 3c, false, 3e new",
     "3a 3a-old 3b, 3a, true, 3a-old",
     "3a 3a-old 3b, 3c, false, ''",
-    "3a multi multi-ft, 3c, true, multi-ft",
+    "3a multi multi-retry, 3c, true, multi-retry",
     "main 3e 3e-old, 3a, false, ''"
   })
   void rivalsAreTheProgramsWhosePathsFitThePartAsWell(

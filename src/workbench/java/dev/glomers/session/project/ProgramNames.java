@@ -192,7 +192,9 @@ public record ProgramNames(Path root) {
   private static List<String> wordsOf(String text) {
     // The letter of c3 or v1 abbreviates a word such as challenge, and is no letter of a part.
     String withoutPrefixes = text.replaceAll("(?<!\\p{Alnum})\\p{Alpha}(?=\\d)", "");
-    return WORD.matcher(withoutPrefixes)
+    String unabbreviated =
+        withoutPrefixes.replaceAll("(?<!\\p{Alpha})ft(?!\\p{Alpha})", "fault-tolerant");
+    return WORD.matcher(unabbreviated)
         .results()
         .map(word -> word.group().toLowerCase(Locale.ROOT))
         .toList();
