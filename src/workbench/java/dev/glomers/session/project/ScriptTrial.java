@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -75,7 +76,7 @@ public final class ScriptTrial implements Trace {
           .anyMatch(each -> each.evidence() instanceof Exited exit && exit.exitStatus() == 0)) {
         return Result.TOOL;
       }
-      return written.stream().anyMatch(before.stamps()::containsKey) ? Result.UNSAFE : Result.SAFE;
+      return Collections.disjoint(written, before.files()) ? Result.SAFE : Result.UNSAFE;
     }
   }
 
