@@ -3,6 +3,7 @@ package dev.glomers.session.check.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.Parts;
+import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProjectFiles;
 import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.text.Sha256;
@@ -53,7 +54,8 @@ class HashKeyTest {
     FileSnapshot files = ProjectFiles.inputs(List.of(directory));
 
     InputHashes hashes =
-        new RememberedPasses(directory, /* isOfProject= */ true)
+        new RememberedPasses(
+                directory, CacheDirectory.ofProject(directory), /* isOfProject= */ true)
             .hash(Parts.find().get("1"), new Inputs(Map.of("$MY_PIN", "4711"), files));
 
     assertThat(hashes.byName())
