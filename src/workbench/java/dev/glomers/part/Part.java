@@ -42,7 +42,7 @@ public final class Part implements ThreadConfig.Owner {
   private final List<ConfigSource> files;
   private final Map<String, String> givenProperties;
   private @Nullable Configuration configuration;
-  private @Nullable Boolean hasSecrets;
+  private @Nullable List<String> secrets;
 
   /**
    * Creates a part. {@link Parts#get} is the usual way to obtain one.
@@ -237,12 +237,16 @@ public final class Part implements ThreadConfig.Owner {
     return new ValueOrigins(configuration(), PartProperties.names()).overridesOf(name);
   }
 
-  /** Returns whether a declared property, other than our own, takes its value from a variable. */
-  public synchronized boolean hasSecrets() {
-    if (hasSecrets == null) {
-      hasSecrets = overridden().values().stream().anyMatch(value -> value.contains("${"));
+  /** Returns the values that declared properties, other than our own, take from variables. */
+  public synchronized List<String> secrets() {
+    if (secrets == null) {
+      secrets =
+          overridden().entrySet().stream()
+              .filter(property -> property.getValue().contains("${"))
+              .flatMap(property -> load().readUnvalidated(property.getKey()).stream())
+              .toList();
     }
-    return hasSecrets;
+    return secrets;
   }
 
   @Override

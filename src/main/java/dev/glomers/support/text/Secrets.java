@@ -1,6 +1,7 @@
 package dev.glomers.support.text;
 
 import io.smallrye.config.common.utils.StringUtil;
+import java.io.File;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -64,6 +65,10 @@ public final class Secrets {
     List<Map.Entry<String, String>> found =
         Stream.concat(System.getenv().entrySet().stream(), ENV_FILE_LINES.stream())
             .filter(each -> each.getValue().length() >= minLength && text.contains(each.getValue()))
+            // A variable such as PWD or HOME would otherwise replace the beginning of a path.
+            .filter(
+                each ->
+                    !each.getValue().startsWith("/") || !new File(each.getValue()).isDirectory())
             .sorted(Comparator.comparingInt(each -> -each.getValue().length()))
             .toList();
     String concealed = text;

@@ -157,6 +157,25 @@ class SecretsTest {
   }
 
   @Test
+  void fieldThatGetsAShortSecretLaterIsLeftOut() throws Exception {
+    starter.writeEcho(
+        "@ConfigProperty(name = \"my.pin\") String pin; String header; boolean hasReplied;",
+        "header = \"PIN \" + pin; hasReplied = true;");
+    writeEnvFile("MY_PIN=4711");
+
+    Map<String, String> fields = withPart(SecretsTest::readFieldsAfterRun);
+
+    assertThat(fields).isEqualTo(Map.of("hasReplied", "true"));
+  }
+
+  @Test
+  void directoryIsNoSecret() {
+    Secrets.addEnvFile(Map.of("MY_PROJECT", directory.toString()));
+
+    assertThat(Secrets.concealIn(directory + "/.env")).isEqualTo(directory + "/.env");
+  }
+
+  @Test
   void fieldsShowASettingFromAFile() throws Exception {
     declare("my.greeting");
     starter.addProperties("my.greeting=hello");

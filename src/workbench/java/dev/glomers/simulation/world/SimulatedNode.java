@@ -133,11 +133,13 @@ public final class SimulatedNode extends ServerNode {
 
   /**
    * Returns a reader of the new beans' fields. An injected secret may be in any field and in any
-   * form, so the reader of a part with secrets leaves out each field until its value has changed.
+   * form, so the reader of a part with secrets leaves out each field until its value has changed,
+   * and whenever it contains a secret.
    */
   private Supplier<Map<String, String>> newFieldReader() {
     Part part = CurrentPart.get();
-    if (part == null || !part.hasSecrets()) {
+    List<String> secrets = part == null ? List.of() : part.secrets();
+    if (secrets.isEmpty()) {
       return this::readFields;
     }
     Map<String, String> unchanged = readFields();
@@ -145,6 +147,7 @@ public final class SimulatedNode extends ServerNode {
       Map<String, String> fields = readFields();
       unchanged.entrySet().retainAll(fields.entrySet());
       fields.keySet().removeAll(unchanged.keySet());
+      fields.values().removeIf(text -> secrets.stream().anyMatch(text::contains));
       return fields;
     };
   }
