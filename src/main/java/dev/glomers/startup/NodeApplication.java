@@ -71,7 +71,7 @@ public class NodeApplication implements QuarkusApplication {
     if (root != null
         && !root.equals(Installation.find().project())
         && !StartMode.current().hasProject()) {
-      Notice.print("this node runs Glomers' own build, and not the project in " + root);
+      Notice.print("this node runs Glomers' own solution, and not the project in " + root);
     }
   }
 

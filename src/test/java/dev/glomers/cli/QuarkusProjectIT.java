@@ -104,7 +104,7 @@ class QuarkusProjectIT {
   @Test
   void nodeSaysThatItIsNotOfTheProject() throws Exception {
     assertThat(run(0, "cd src; glomers node 1"))
-        .contains("Glomers' own build, and not the project in " + starter.root().toRealPath());
+        .contains("Glomers' own solution, and not the project in " + starter.root().toRealPath());
   }
 
   @Test
