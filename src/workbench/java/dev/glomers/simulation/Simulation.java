@@ -67,9 +67,9 @@ public final class Simulation {
   private OptionalLong stopTimeNanos = OptionalLong.empty();
 
   /** How long the final operations may take before the clients start no more. */
-  private long mainPhaseLimitNanos = Long.MAX_VALUE;
-
   private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
+
+  private long mainPhaseLimitNanos = Long.MAX_VALUE;
 
   private OptionalLong maxEventsPerSecond = OptionalLong.empty();
 

@@ -54,8 +54,8 @@ class ProjectTest {
           }
 
           @Override
-          public ScriptTrial.Result tryInCopy(UserProgram script) {
-            return ScriptTrial.Result.SAFE;
+          public TrialResult tryInCopy(UserProgram script) {
+            return TrialResult.SAFE;
           }
         };
     return new Project(root, "1", prober, notice -> {});
@@ -71,7 +71,7 @@ class ProjectTest {
   }
 
   private void writeNode(String path) throws IOException {
-    write(path, "#!/usr/bin/env python3\n# in_reply_to").toFile().setExecutable(true);
+    write(path, "#!/usr/bin/env python3\n# stdin in_reply_to").toFile().setExecutable(true);
   }
 
   private List<Path> sources() throws IOException {
@@ -397,6 +397,7 @@ class ProjectTest {
         .setExecutable(true);
     write("deploy.py", "#!/usr/bin/env python3\n# handlers").toFile().setExecutable(true);
     writeNode("test_main.py");
+    writeNode("test.py");
 
     assertThat(nodes()).containsExactly("--go app/multi", "--bin main.py");
   }

@@ -31,7 +31,7 @@ public final class Discovery {
     Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException;
 
     /** Starts a script in a copy of the project. */
-    ScriptTrial.Result tryInCopy(UserProgram script) throws IOException;
+    TrialResult tryInCopy(UserProgram script) throws IOException;
   }
 
   /** The challenges that a program has answered, and the others that it attempts in vain. */
@@ -45,7 +45,7 @@ public final class Discovery {
   private final Prober prober;
   private final ProgramNames names;
   private final Map<UserProgram, Probe> probes = new HashMap<>();
-  private final Map<UserProgram, ScriptTrial.Result> trials = new HashMap<>();
+  private final Map<UserProgram, TrialResult> trials = new HashMap<>();
 
   Discovery(ProjectFile usersKeys, ProgramSearch search, List<UserProgram> nodes, Prober prober) {
     this.usersKeys = usersKeys;
@@ -60,21 +60,24 @@ public final class Discovery {
     return List.copyOf(nodes);
   }
 
-  /** Returns whether a node may run although the user has not named it. */
-  boolean isSafe(UserProgram node) throws IOException {
+  /**
+   * Starts a script in a copy of the project, unless that has been done, and returns the result. A
+   * tool is no longer among the nodes afterward.
+   */
+  TrialResult tryIfScript(UserProgram node) throws IOException {
     if (search.isScript(node) && search.nodes().contains(node) && !trials.containsKey(node)) {
       trials.put(node, prober.tryInCopy(node));
     }
-    ScriptTrial.Result trial = trials.getOrDefault(node, ScriptTrial.Result.SAFE);
-    if (trial == ScriptTrial.Result.TOOL) {
-      setAside(node);
+    TrialResult trial = trials.getOrDefault(node, TrialResult.SAFE);
+    if (trial.isTool()) {
+      markAsTool(node);
     }
-    return trial == ScriptTrial.Result.SAFE;
+    return trial;
   }
 
-  private void setAside(UserProgram node) {
+  private void markAsTool(UserProgram node) {
     nodes.remove(node);
-    search.setAside(node);
+    search.markAsTool(node);
   }
 
   /** Probes the nodes whose paths name no challenge, if a challenge's first part is still open. */
@@ -103,12 +106,18 @@ public final class Discovery {
   /** Tries the selected nodes with the requests of all challenges, unless that has been done. */
   void probe(Predicate<UserProgram> isSelected) throws IOException {
     for (UserProgram node : select(isSelected.and(each -> !probes.containsKey(each)))) {
-      Optional<Probe> probe =
-          isSafe(node) ? prober.probe(node, Course.challenges()) : Optional.of(Probe.NOTHING);
-      probes.put(node, probe.orElse(Probe.NOTHING));
+      Optional<Probe> result =
+          tryIfScript(node).isSafe()
+              ? prober.probe(node, Course.challenges())
+              : Optional.of(Probe.NOTHING);
+      Probe probe = result.orElse(Probe.NOTHING);
+      // A node that answers nothing, as after a typo, shows its challenges only in its source.
+      Set<String> mentioned = search.challengesMentionedBy(node);
+      boolean usesSource = probe.answered().isEmpty() && !mentioned.isEmpty();
+      probes.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
       // A quiet script that nothing imports may be a node that has lost its call of main().
-      if (probe.isEmpty() && search.isImportedByAnotherScript(node)) {
-        setAside(node);
+      if (result.isEmpty() && search.isImportedByAnotherScript(node)) {
+        markAsTool(node);
       }
     }
   }
@@ -149,7 +158,7 @@ public final class Discovery {
     return Stream.of(
             select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node))),
             select(node -> answers(node, challenge)),
-            select(node -> attempts(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
+            select(node -> isBrokenFor(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
         .filter(candidates -> !candidates.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -195,18 +204,6 @@ public final class Discovery {
     return probeOf(node).answered().contains(challenge);
   }
 
-  /** Returns whether a probed node tries in vain to solve a challenge. */
-  private boolean attempts(UserProgram node, String challenge) {
-    return isBrokenFor(node, challenge)
-        || (probes.containsKey(node) && mayBeBrokenSolution(node, challenge));
-  }
-
-  /** A node that does not build or start can show its challenge only in its source. */
-  private boolean mayBeBrokenSolution(UserProgram node, String challenge) {
-    return search.mentions(node, challenge)
-        && (isBrokenFor(node, challenge) || probeOf(node).answered().isEmpty());
-  }
-
   private boolean isBrokenFor(UserProgram node, String challenge) {
     return probeOf(node).broken().contains(challenge);
   }
@@ -224,12 +221,6 @@ public final class Discovery {
 
   private static String firstPartOf(String challenge) {
     return Course.lessonsOf(challenge).get(0).number();
-  }
-
-  /** Returns whether neither the path nor the probe of a program points to another challenge. */
-  private boolean mayBeFor(UserProgram program, String challenge) {
-    return isEvidentlyFor(program, challenge)
-        || (!isNamed(program) && probeOf(program).answered().isEmpty());
   }
 
   /**
@@ -258,9 +249,15 @@ public final class Discovery {
   }
 
   private boolean maySolve(UserProgram node, String challenge) {
-    boolean hasOtherName = isNamed(node) || names.namesOtherWorkload(node);
-    return isNamedFor(node, challenge)
-        || (!hasOtherName && (answers(node, challenge) || mayBeBrokenSolution(node, challenge)));
+    boolean isProbed = probes.containsKey(node);
+    if (isProbed && probeOf(node).answered().isEmpty() && !search.readsStdin(node)) {
+      return false;
+    } else if (isNamed(node) || names.namesOtherWorkload(node)) {
+      return isNamedFor(node, challenge);
+    }
+    return answers(node, challenge)
+        || (search.challengesMentionedBy(node).contains(challenge)
+            && (!isProbed || isBrokenFor(node, challenge)));
   }
 
   /** Returns whether a node's path tells which part of a lesson's challenge it solves. */
@@ -270,8 +267,9 @@ public final class Discovery {
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */
   List<String> possiblePartsOf(UserProgram program) {
+    boolean isUnknown = !isNamed(program) && probeOf(program).answered().isEmpty();
     return Course.challenges().stream()
-        .filter(challenge -> mayBeFor(program, challenge))
+        .filter(challenge -> isUnknown || isEvidentlyFor(program, challenge))
         .flatMap(challenge -> names.bestParts(program, Course.lessonsOf(challenge)).stream())
         .toList();
   }

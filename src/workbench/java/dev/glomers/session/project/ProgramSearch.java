@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,16 +37,20 @@ public final class ProgramSearch {
               + "|\\b(Init|Echo|Generate|Broadcast|Topology|Add|Send|Poll|Txn)Ok\\b"
               + "|maelstrom/demo/go\"|use maelstrom");
 
-  /** For each challenge, a word of its requests that the source of every solution contains. */
-  private static final Map<String, String> REQUEST_WORDS =
+  /** For each challenge, matches the names by which code refers to its requests and replies. */
+  private static final Map<String, Pattern> MESSAGES =
       Map.of(
-          "1", "echo", "2", "generate", "3", "topology", "4", "delta", "5", "offsets", "6", "txn");
+          "1", messagesOf("echo"),
+          "2", messagesOf("generate"),
+          "3", messagesOf("broadcast|topology"),
+          "4", messagesOf("add|delta"),
+          "5", messagesOf("poll|offsets"),
+          "6", messagesOf("txn"));
 
-  /** Matches code that handles the requests of some challenge, and not only the protocol. */
-  private static final Pattern HANDLER =
+  /** Matches code that reads its own stdin, or that lets a library for Maelstrom do so. */
+  private static final Pattern INPUT =
       Pattern.compile(
-          "[\"'](%s)(_ok)?[\"']|\\b(Echo|Generate|Topology|Add|Poll|Txn)Ok\\b"
-              .formatted(String.join("|", REQUEST_WORDS.values())));
+          "(?i)stdin\\b(?!=|[.]write)|System[.]in\\b|read_?l(ine|n)|input\\(|maelstrom");
 
   /** A program that only calls the project's library has at most this many lines of its own. */
   private static final int MAX_LINES_OF_WRAPPER = 30;
@@ -62,7 +65,7 @@ public final class ProgramSearch {
               + "|.*[.](bak|orig)");
 
   /** Matches the name of a script that tests a node. */
-  private static final Pattern TEST_SCRIPT = Pattern.compile("test_.*|.*[._]test[.]\\w+");
+  private static final Pattern TEST_SCRIPT = Pattern.compile("(.*[._-])?tests?([._-].*)?");
 
   private final Path root;
   private final List<Path> files;
@@ -70,6 +73,7 @@ public final class ProgramSearch {
   private final ScriptImports imports;
   private final List<UserProgram> nodes = new ArrayList<>();
   private final Map<UserProgram, Set<String>> mentionedChallenges = new HashMap<>();
+  private final Map<UserProgram, Supplier<Collection<Path>>> usedFilesByProgram = new HashMap<>();
   private final List<UserProgram> scripts = new ArrayList<>();
   private final List<UserProgram> tools = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
@@ -129,15 +133,20 @@ public final class ProgramSearch {
   }
 
   /** Counts a node as a tool from now on, because a run has shown that it is no node. */
-  void setAside(UserProgram node) {
+  void markAsTool(UserProgram node) {
     if (nodes.remove(node)) {
       tools.add(node);
     }
   }
 
-  /** Returns whether the source of a node has a word of a challenge's requests. */
-  boolean mentions(UserProgram node, String challenge) {
-    return mentionedChallenges.getOrDefault(node, Set.of()).contains(challenge);
+  /** Returns the challenges whose messages the source of a node mentions. */
+  Set<String> challengesMentionedBy(UserProgram node) {
+    return mentionedChallenges.getOrDefault(node, Set.of());
+  }
+
+  /** Returns whether the source of a program reads messages, unlike that of a generator. */
+  boolean readsStdin(UserProgram program) {
+    return INPUT.matcher(textOf(usedFilesByProgram.getOrDefault(program, List::of).get())).find();
   }
 
   boolean isScript(UserProgram program) {
@@ -248,8 +257,10 @@ public final class ProgramSearch {
     boolean isShort = source.lines().count() <= MAX_LINES_OF_WRAPPER;
     if (isNode ? challengesIn(source).isEmpty() : mayBeWrapper || isShort) {
       source = textOf(usedFiles.get());
-      isNode |= PROTOCOL.matcher(source).find() && (mayBeWrapper || HANDLER.matcher(source).find());
+      isNode |=
+          PROTOCOL.matcher(source).find() && (mayBeWrapper || !challengesIn(source).isEmpty());
     }
+    usedFilesByProgram.put(program, usedFiles);
     mentionedChallenges.put(program, challengesIn(source));
     (isNode ? nodes : tools).add(program);
   }
@@ -259,11 +270,14 @@ public final class ProgramSearch {
   }
 
   private static Set<String> challengesIn(String source) {
-    String lowercase = source.toLowerCase(Locale.ROOT);
-    return REQUEST_WORDS.entrySet().stream()
-        .filter(entry -> lowercase.contains(entry.getValue()))
+    return MESSAGES.entrySet().stream()
+        .filter(entry -> entry.getValue().matcher(source).find())
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
+  }
+
+  private static Pattern messagesOf(String types) {
+    return Pattern.compile("[\"'](%s)[\"']|\\b(?i:%1$s)(_ok|_OK|Ok)\\b".formatted(types));
   }
 
   private static UserProgram programAt(Path path, Kind kind, @Nullable String binary) {

@@ -4,6 +4,7 @@ import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,43 +120,45 @@ public final class Project {
   }
 
   /**
-   * Makes sure that a program does no harm if it is tested for a part.
+   * Starts a script in a copy of the project, unless the user has named it. If the script turns out
+   * to be a tool, the part gets another program.
    *
-   * @throws UserError if the user has not named the program, and it would change the user's files
+   * @throws UserError if the script must not run in the project itself
    */
-  public void requireSafe(Part part, ProgramSettings program) throws IOException {
-    if (usersKeys.programs().stream().anyMatch(program::selectsSameAs)) {
+  public void tryIfGuessedScript(Part part, ProgramSettings program) throws IOException {
+    Optional<UserProgram> node = nodeOf(program);
+    if (node.isEmpty() || usersKeys.programs().stream().anyMatch(program::selectsSameAs)) {
       return;
     }
-    for (UserProgram node : discovery.nodes()) {
-      if (program.starts(node) && !discovery.isSafe(node)) {
-        updateGuesses();
-        throw new UserError(
-            "in a copy of the project, it changed a file and did not answer init. If it is your node, add this line to %s: %s"
-                .formatted(ProjectFile.NAME, lineThatSelects(Course.numberOf(part), node)));
-      }
+    TrialResult trial = discovery.tryIfScript(node.get());
+    if (!trial.isSafe()) {
+      updateGuesses();
+      throw new BuildFailure(
+          "in a copy of the project, it changed one of your files and did not answer init. If it is your node, add this line to %s: %s"
+              .formatted(ProjectFile.NAME, lineThatSelects(Course.numberOf(part), node.get())),
+          trial.exit());
     }
   }
 
+  private Optional<UserProgram> nodeOf(ProgramSettings program) {
+    return discovery.nodes().stream().filter(program::starts).findFirst();
+  }
+
   /**
-   * Returns the rivals of a part's program, which are usually the unused nodes that may solve the
-   * part. If a borrowed program has not solved the part, the challenge's other programs count too.
+   * Returns the rivals of a part's program. The programs of the challenge's other parts count only
+   * if this part has no program of its own, and the one that it has borrowed does not solve it.
    */
   public List<ProgramSettings> rivalsOf(Lesson lesson, boolean isSolved) {
     String number = lesson.number();
-    Optional<UserProgram> guess =
-        programOf(number)
-            .flatMap(settings -> discovery.nodes().stream().filter(settings::starts).findFirst());
+    Optional<UserProgram> guess = programOf(number).flatMap(this::nodeOf);
     if (guess.isEmpty() || isChosen(guess.get(), lesson)) {
       return List.of();
     }
-    boolean hasBorrowedInVain = !isSolved && !file.assigns(number);
-    return discovery.alternativesTo(guess.get(), lesson, hasBorrowedInVain).stream()
-        .filter(
-            node -> !isInUse(node) || (hasBorrowedInVain && usesForChallenge(file, node, lesson)))
-        .map(
-            node ->
-                usersKeys.with(usersKeys.toLines(number, node)).settingsOf(number).orElseThrow())
+    boolean includesOtherParts = !isSolved && !file.assigns(number);
+    return discovery.alternativesTo(guess.get(), lesson, includesOtherParts).stream()
+        .filter(node -> includesOtherParts || !usesForChallenge(file, node, lesson))
+        .map(node -> usersKeys.with(usersKeys.toLines(number, node)))
+        .map(keys -> keys.settingsOf(number).orElseThrow())
         .toList();
   }
 
@@ -191,20 +194,26 @@ public final class Project {
     return found.isGenerated() && !usesNamedProgram;
   }
 
+  /** Returns the guesses without those nodes that have only ever failed a challenge's probe. */
+  private Map<String, UserProgram> evidentGuesses() {
+    Map<String, UserProgram> guesses = discovery.guesses();
+    for (Lesson lesson : Course.lessons()) {
+      guesses.computeIfPresent(
+          lesson.number(),
+          (part, node) -> discovery.isEvidentlyFor(node, lesson.challenge()) ? node : null);
+    }
+    return guesses;
+  }
+
   /**
-   * Returns the guesses that are beyond doubt. Only they become keys of the file, because every key
+   * Returns the guesses that have no rival. Only they become keys of the file, because every key
    * turns into the user's choice once the user edits any line.
    */
   private Map<String, UserProgram> certainGuesses() {
-    Map<String, UserProgram> guesses = discovery.guesses();
-    for (Lesson lesson : Course.lessons()) {
-      UserProgram node = guesses.get(lesson.number());
-      if (node != null
-          && !(discovery.isEvidentlyFor(node, lesson.challenge())
-              && rivalsOf(lesson, /* isSolved= */ true).isEmpty())) {
-        guesses.remove(lesson.number());
-      }
-    }
+    Map<String, UserProgram> guesses = evidentGuesses();
+    Course.lessons().stream()
+        .filter(lesson -> !rivalsOf(lesson, /* isSolved= */ true).isEmpty())
+        .forEach(lesson -> guesses.remove(lesson.number()));
     return guesses;
   }
 
@@ -215,7 +224,7 @@ public final class Project {
 
   /** Writes the guesses into the project's file, unless that file is the user's. */
   public void saveGuesses() throws IOException {
-    Map<String, UserProgram> guesses = discovery.guesses();
+    Map<String, UserProgram> guesses = evidentGuesses();
     String parts = String.join(", ", guesses.keySet());
     if (!mayReplaceFile() || (guesses.isEmpty() && !ProjectFile.existsIn(file.root()))) {
       return;
@@ -288,8 +297,7 @@ public final class Project {
 
   /** Returns the line that the user can append to the file to assign a program to a part. */
   public String lineThatSelects(Part part, ProgramSettings program) {
-    UserProgram node = discovery.nodes().stream().filter(program::starts).findFirst().orElseThrow();
-    return lineThatSelects(Course.numberOf(part), node);
+    return lineThatSelects(Course.numberOf(part), nodeOf(program).orElseThrow());
   }
 
   private String lineThatSelects(String partNumber, UserProgram program) {

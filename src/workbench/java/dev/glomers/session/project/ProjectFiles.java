@@ -75,12 +75,12 @@ public final class ProjectFiles {
         });
   }
 
-  /** Lists the files that the user has probably written, except those that may hold secrets. */
-  static FileSnapshot handwritten(Path root) throws IOException {
+  /** Lists the files that the trial of a script copies. Secrets and products stay behind. */
+  public static FileSnapshot filesToCopy(Path root) throws IOException {
     return FileSnapshot.of(
         List.of(root),
         path ->
-            nameOf(path).matches(Files.isDirectory(path) ? "[.].*" : "[.]env.*|.*[.]log")
+            nameOf(path).matches("[.](git|venv|env.*|.*cache)|.*[.]log")
                 || isRun(path)
                 || isGenerated(path)
                 || isOfMaelstrom(path));

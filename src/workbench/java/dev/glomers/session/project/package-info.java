@@ -6,7 +6,6 @@
  *   <li>{@code ProjectFile} reads the file, and returns the {@code ProgramSettings} of a part.
  *   <li>{@code Discovery} fills the gaps of the file. {@code ProgramSearch} lists the nodes for it,
  *       and {@code ProgramNames} matches their paths to parts.
- *   <li>{@code ScriptTrial} makes sure that a guessed script leaves the user's files alone.
  *   <li>{@code ProjectFiles} lists the files that are source, and those that a program could read.
  *   <li>{@code Starter} writes a new project.
  * </ul>

@@ -12,7 +12,7 @@ import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.ladder.PlatformDoubt;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.project.ScriptTrial;
+import dev.glomers.session.project.TrialResult;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -39,7 +39,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A toolchain and a tester without any process, for the project in one directory. The words in a
@@ -55,7 +54,7 @@ import java.util.stream.Stream;
  *   <li>{@code BUG} fails every part;
  *   <li>{@code dies:3} crashes on the requests of that challenge;
  *   <li>{@code LIBRARY} ends quietly before {@code init_ok};
- *   <li>{@code trial:TOOL} has that result in a copy of the project;
+ *   <li>{@code trial:TOOL} and {@code trial:UNSAFE} change a copy of the project;
  *   <li>{@code reads:lib/a.py} makes a script read that file of the project while it runs.
  * </ul>
  *
@@ -169,11 +168,13 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
 
   void writeGoNode(String directory, String words) throws IOException {
     write("go.mod", "module nodes");
-    write(directory + "/main.go", "package main\n// in_reply_to " + words + " \nfunc main() {}\n");
+    write(
+        directory + "/main.go",
+        "package main\n// stdin in_reply_to " + words + " \nfunc main() {}\n");
   }
 
   void writeScript(String path, String words) throws IOException {
-    write(path, "#!/usr/bin/env python3\n# in_reply_to " + words + " \n")
+    write(path, "#!/usr/bin/env python3\n# stdin in_reply_to " + words + " \n")
         .toFile()
         .setExecutable(true);
   }
@@ -189,12 +190,9 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   }
 
   @Override
-  public ScriptTrial.Result tryInCopy(Path directory, UserProgram script) throws IOException {
+  public TrialResult tryInCopy(Path directory, UserProgram script) throws IOException {
     String text = Files.readString(script.path());
-    return Stream.of(ScriptTrial.Result.values())
-        .filter(result -> text.contains("trial:" + result))
-        .findFirst()
-        .orElse(ScriptTrial.Result.SAFE);
+    return new TrialResult(!text.contains("trial:"), text.contains("trial:TOOL"), "its log");
   }
 
   @Override

@@ -203,7 +203,7 @@ class GuessedProgramsTest {
     machine.writeGoNode("cmd/node", "solves:1");
     assertPasses("1");
     machine.writeGoNode("backup", "solves:1");
-    machine.writeGoNode("cmd/node", "echo " + words);
+    machine.writeGoNode("cmd/node", "echo_ok " + words);
 
     assertThat(machine.check("1").exitStatus()).isNotEqualTo(ExitStatus.OK);
     assertThat(machine.check("1").exitStatus()).as("the next check").isNotEqualTo(ExitStatus.OK);

@@ -122,15 +122,34 @@ class RivalsTest {
   @ValueSource(strings = {"pn-counter", "unique-ids/way-4", "snowflake"})
   void programOfAnotherChallengeOrWorkloadIsNoRival(String other) throws IOException {
     machine.writeGoNode("g-counter", "solves:4");
-    machine.writeGoNode(other, other.equals("pn-counter") ? "solves:4 BUG" : "solves:2 delta");
+    machine.writeGoNode(other, other.equals("pn-counter") ? "solves:4 BUG" : "solves:2 add_ok");
 
     assertThat(statusOf("4")).isEqualTo(ExitStatus.OK);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"solves:1 dies:2", "SYNTAX", "solves:1 solves:2 BUG"})
+  void brokenProgramIsARivalAlthoughItServesAnotherChallenge(String words) throws IOException {
+    machine.writeGoNode("node", "echo_ok generate_ok " + words);
+    machine.writeGoNode("unique-ids-old", "solves:2");
+
+    assertThat(statusOf("2")).isEqualTo(ExitStatus.ERROR);
+    assertThat(root.resolve("glomers.properties")).content().doesNotContain("\n2.go=");
+  }
+
+  @Test
+  void programThatOnlyPrintsMessagesIsNoRival() throws IOException {
+    machine.writeGoNode("echo", "solves:1");
+    machine.write("echo/samples/main.go", "package main\nfunc main() { println(\"echo_ok\") }");
+
+    assertThat(statusOf("1")).isEqualTo(ExitStatus.OK);
+  }
+
   @Test
   void projectWithOneProgramForEachChallengeTestsNoOther() throws IOException {
-    machine.writeGoNode("w1", "solves:1 BUG");
-    machine.writeGoNode("w22", "solves:1 solves:2");
+    machine.writeGoNode("echo", "solves:1 BUG");
+    machine.writeGoNode("unique-ids", "solves:1 solves:2");
+    machine.writeGoNode("template", "copy this to solve echo");
 
     assertThat(statusOf("1")).isEqualTo(ExitStatus.TEST_FAILED);
     assertThat(machine.tests).containsOnlyOnce("1 simulated");
@@ -164,7 +183,7 @@ class RivalsTest {
   @CsvSource({"import json, ERROR", "from main import serve, OK"})
   void quietScriptIsARivalUnlessAnotherImportsIt(String statement, ExitStatus expected)
       throws IOException {
-    machine.writeScript("main.py", "LIBRARY echo");
+    machine.writeScript("main.py", "LIBRARY echo_ok");
     machine.writeScript("first_try.py", "solves:1 \n" + statement);
 
     assertThat(statusOf("1")).isEqualTo(expected);
@@ -179,7 +198,7 @@ class RivalsTest {
   })
   void scriptThatChangesFilesRunsOnlyOnceItIsNamed(String name, String trial, ExitStatus expected)
       throws IOException {
-    machine.writeScript(name, "echo trial:" + trial);
+    machine.writeScript(name, "echo_ok trial:" + trial);
     machine.writeScript("main.py", "solves:1");
 
     assertThat(statusOf("1")).isEqualTo(expected);

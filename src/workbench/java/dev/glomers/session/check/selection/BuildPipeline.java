@@ -205,29 +205,20 @@ final class BuildPipeline implements AutoCloseable {
         () -> tester.probe(builds.forProcesses(program), parts));
   }
 
-  /**
-   * Gives a smoke test to each program whose last pass seems to hold, but that Glomers has not
-   * compiled. Such a program may use any file of the machine. If it fails, its pass no longer
-   * holds.
-   */
-  void confirmLastPasses(List<PartJudge> judges) throws IOException {
+  /** Gives the programs of some parts a smoke test, and returns the parts that fail. */
+  Set<Part> findBroken(Map<Part, ProgramSettings> programs) throws IOException {
+    lookahead.cancel();
+    Set<Part> broken = new HashSet<>();
     Map<Part, NodesUnderTest> nodes = new HashMap<>();
-    for (PartJudge judge : judges) {
+    for (Map.Entry<Part, ProgramSettings> entry : programs.entrySet()) {
       try {
-        if (judge.needsSmokeTest()) {
-          lookahead.cancel();
-          nodes.put(judge.part(), builds.forProcesses(judge.program().program().orElseThrow()));
-        }
+        nodes.put(entry.getKey(), builds.forProcesses(entry.getValue().program().orElseThrow()));
       } catch (UserError cannotStart) {
-        judge.doubtLastPass(); // The part's test reports the cause.
+        broken.add(entry.getKey()); // The part's test reports the cause.
       }
     }
-    Set<Part> broken = nodes.isEmpty() ? Set.of() : tester.findBroken(nodes);
-    for (PartJudge judge : judges) {
-      if (broken.contains(judge.part())) {
-        judge.doubtLastPass();
-      }
-    }
+    broken.addAll(tester.findBroken(nodes));
+    return broken;
   }
 
   private static boolean maySimulate(UserProgram program) {

@@ -2,7 +2,7 @@ package dev.glomers.session.check.selection;
 
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.project.ScriptTrial;
+import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ interface Builder {
   void runCommand(Path directory, String command) throws IOException;
 
   /** Starts a script in a copy of a project. */
-  ScriptTrial.Result tryInCopy(Path root, UserProgram script) throws IOException;
+  TrialResult tryInCopy(Path root, UserProgram script) throws IOException;
 
   NodesUnderTest buildForSimulator(UserProgram program) throws IOException;
 

@@ -235,11 +235,11 @@ public final class Check {
     if (tested.result() instanceof Failed) {
       assignment.verifyGuess(part);
     }
-    if (!assignment.programOf(part).equals(program)) {
-      return check(part);
+    Rivalry rivalry = new Rivalry(part, assignment, tested.result());
+    if (assignment.programOf(part).equals(program)) {
+      rivalry.testRivals(rival -> testRival(part, rival));
     }
-    Rivalry rivalry =
-        new Rivalry(part, assignment, tested.result(), rival -> testRival(part, rival));
+    // A probe or the trial of a script may have given the part another program.
     if (!assignment.programOf(part).equals(program)) {
       return check(part);
     }
@@ -263,14 +263,33 @@ public final class Check {
         judges.add(judgeOf(part, program.get()));
       }
     }
-    pipeline.confirmLastPasses(judges);
+    confirmLastPasses(judges);
+  }
+
+  /**
+   * Gives a smoke test to each program whose last pass seems to hold, but that Glomers has not
+   * compiled. Such a program may use any file of the machine.
+   */
+  private void confirmLastPasses(List<PartJudge> judges) throws IOException {
+    Map<Part, ProgramSettings> programs = new HashMap<>();
+    for (PartJudge judge : judges) {
+      if (judge.needsSmokeTest()) {
+        programs.put(judge.part(), judge.program());
+      }
+    }
+    Set<Part> broken = programs.isEmpty() ? Set.of() : pipeline.findBroken(programs);
+    for (PartJudge judge : judges) {
+      if (broken.contains(judge.part())) {
+        judge.markLastPassAsOutdated();
+      }
+    }
   }
 
   private PartResult testRival(Part part, ProgramSettings rival) throws IOException {
     CacheDirectory cache = CacheDirectory.ofRival(rival);
     RememberedPasses ofRival = new RememberedPasses(rival.root(), cache, /* isOfProject= */ true);
     PartJudge judge = judgeOf(part, rival, ofRival, tester.withFilesIn(cache));
-    pipeline.confirmLastPasses(List.of(judge));
+    confirmLastPasses(List.of(judge));
     ResultOfBuild tested = pipeline.test(part, rival, judge);
     Tasks.throwIfCanceled();
     if (tested.origin() == Origin.THIS_CHECK) {
@@ -292,7 +311,7 @@ public final class Check {
         (nodes, change) -> {
           Optional<Project> project = assignment.project();
           if (project.isPresent() && nodes.buildHash().isEmpty()) {
-            project.get().requireSafe(part, program);
+            project.get().tryIfGuessedScript(part, program);
           }
           Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
           if (isRival) {

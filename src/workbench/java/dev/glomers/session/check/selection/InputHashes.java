@@ -20,7 +20,7 @@ record InputHashes(SortedMap<String, String> byName) {
   static final String UNKNOWN = "unknown";
 
   /** The input that stands for the {@link HashKey}. If the key changes, every hash does. */
-  static final String KEY = "the user or the machine";
+  static final String KEY = "the key of the cache";
 
   private static final int ABBREVIATED_LENGTH = 4;
 

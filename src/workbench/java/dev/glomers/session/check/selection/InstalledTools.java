@@ -8,7 +8,7 @@ import dev.glomers.session.beans.FullBuild;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.nodes.SimulatedModule;
-import dev.glomers.session.project.ScriptTrial;
+import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.index.ApplicationClasses;
@@ -34,7 +34,7 @@ public record InstalledTools(StartMode mode) implements Builder {
   }
 
   @Override
-  public ScriptTrial.Result tryInCopy(Path root, UserProgram script) throws IOException {
+  public TrialResult tryInCopy(Path root, UserProgram script) throws IOException {
     return ScriptTrial.run(root, script);
   }
 

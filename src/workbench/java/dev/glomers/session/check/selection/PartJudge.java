@@ -85,7 +85,7 @@ record PartJudge(
   }
 
   /** Keeps the last pass as the learner's progress, but lets it hold for no version. */
-  void doubtLastPass() throws IOException {
+  void markLastPassAsOutdated() throws IOException {
     passes.record(part, program, recallLastPass());
   }
 }

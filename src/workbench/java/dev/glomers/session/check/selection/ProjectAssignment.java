@@ -12,7 +12,7 @@ import dev.glomers.session.project.Discovery.Probe;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
-import dev.glomers.session.project.ScriptTrial;
+import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
@@ -78,7 +78,7 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
   }
 
   @Override
-  public ScriptTrial.Result tryInCopy(UserProgram script) throws IOException {
+  public TrialResult tryInCopy(UserProgram script) throws IOException {
     return builder.tryInCopy(root, script);
   }
 

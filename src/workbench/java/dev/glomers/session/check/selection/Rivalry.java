@@ -31,12 +31,14 @@ final class Rivalry {
   /** The results of the guessed program, which comes first, and of its rivals. */
   private final Map<ProgramSettings, PartResult> results = new LinkedHashMap<>();
 
-  /** Tests all rivals. The probe of a rival may change the assignment. */
-  Rivalry(Part part, Assignment assignment, PartResult resultOfGuess, Tests tests)
-      throws IOException {
+  Rivalry(Part part, Assignment assignment, PartResult resultOfGuess) {
     this.part = part;
     this.assignment = assignment;
     this.resultOfGuess = resultOfGuess;
+  }
+
+  /** Tests all rivals. The probe of a rival may change the assignment. */
+  void testRivals(Tests tests) throws IOException {
     results.put(assignment.programOf(part).orElseThrow(), resultOfGuess);
     for (ProgramSettings rival : findRivals()) {
       PartResult result = tests.run(rival);

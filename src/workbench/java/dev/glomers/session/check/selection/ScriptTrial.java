@@ -1,13 +1,16 @@
-package dev.glomers.session.project;
+package dev.glomers.session.check.selection;
 
 import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.nodes.RealProcesses;
+import dev.glomers.session.project.ProjectFiles;
+import dev.glomers.session.project.TrialResult;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.ProtocolViolation.Exited;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
@@ -19,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Starts a script that the user has not named in a copy of the project, to see whether it is safe
@@ -26,19 +30,7 @@ import java.util.List;
  * overwrites the files beside it. A script that answers {@code init} is a node, and may keep files
  * of its own.
  */
-public final class ScriptTrial implements Trace {
-  /** What a script has done in the copy. */
-  public enum Result {
-    /** The script has answered {@code init}, or has left the user's files alone. */
-    SAFE,
-
-    /** The script has ignored {@code init}, has written files, and has exited with status 0. */
-    TOOL,
-
-    /** The script has changed a file of the user, and has then failed. It may be a broken node. */
-    UNSAFE
-  }
-
+final class ScriptTrial implements Trace {
   private static final OfficialTest ONLY_INIT =
       OfficialTest.of("echo").nodeCount(1).rate(0).with(TestOption.HEAL, "none").build();
 
@@ -49,14 +41,14 @@ public final class ScriptTrial implements Trace {
 
   private ScriptTrial() {}
 
-  public static Result run(Path root, UserProgram script) throws IOException {
+  static TrialResult run(Path root, UserProgram script) throws IOException {
     try (CleanupScope scope = CleanupScope.open()) {
       // The copy has a parent, so that a write beside the project is noticed too.
       Path parent = scope.newDirectory();
-      Path copy = parent.resolve(ProjectFiles.nameOf(root));
+      Path copy = parent.resolve(String.valueOf(root.getFileName()));
       copyProject(root, copy);
       Path file = copy.resolve(root.relativize(script.path().toAbsolutePath().normalize()));
-      FileSnapshot before = ProjectFiles.handwritten(parent);
+      FileSnapshot before = ProjectFiles.filesToCopy(parent);
       ScriptTrial trial = new ScriptTrial();
       Run run;
       try (RealProcesses nodes =
@@ -67,21 +59,28 @@ public final class ScriptTrial implements Trace {
                     simulation -> simulation.limitingMainPhase(Duration.ZERO), StderrFilter.NONE)
                 .run(ONLY_INIT, /* seed= */ 1, trial);
       } catch (UserError cannotStart) {
-        return Result.SAFE; // The script's test reports the cause, with the user's own path.
+        return TrialResult.SAFE; // The script's test reports the cause, with the user's own path.
       }
-      List<Path> written = ProjectFiles.handwritten(parent).touchedSince(before);
-      if (trial.hasAnsweredInit || written.isEmpty()) {
-        return Result.SAFE;
-      } else if (run.anomalies().stream()
-          .anyMatch(each -> each.evidence() instanceof Exited exit && exit.exitStatus() == 0)) {
-        return Result.TOOL;
+      List<Path> written = ProjectFiles.filesToCopy(parent).touchedSince(before);
+      Optional<Exited> exit =
+          run.anomalies().stream()
+              .map(Anomaly::evidence)
+              .filter(Exited.class::isInstance)
+              .map(Exited.class::cast)
+              .findFirst();
+      boolean isTool = !written.isEmpty() && exit.isPresent() && exit.get().exitStatus() == 0;
+      if (trial.hasAnsweredInit || (!isTool && Collections.disjoint(written, before.files()))) {
+        return TrialResult.SAFE;
       }
-      return Collections.disjoint(written, before.files()) ? Result.SAFE : Result.UNSAFE;
+      String end =
+          exit.map(each -> each.summary() + "\n" + String.join("\n", each.stderr().context()))
+              .orElse("");
+      return new TrialResult(/* isSafe= */ false, isTool, end.replace(copy + "/", ""));
     }
   }
 
   private static void copyProject(Path root, Path copy) throws IOException {
-    for (Path file : ProjectFiles.handwritten(root).files()) {
+    for (Path file : ProjectFiles.filesToCopy(root).files()) {
       Path target = copy.resolve(root.relativize(file));
       Files.createDirectories(target.getParent());
       boolean isSmallOrScript = Files.size(file) <= MAX_COPIED_BYTES || Files.isExecutable(file);

@@ -1,7 +1,9 @@
-package dev.glomers.session.project;
+package dev.glomers.session.check.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.session.project.ProjectFiles;
+import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,20 +28,21 @@ class ScriptTrialTest {
 
   @ParameterizedTest
   @CsvSource({
-    "cat README.md >main.py, TOOL",
-    "rm README.md, TOOL",
-    "touch new.py, TOOL",
-    "touch ../new.py, TOOL",
-    "cat README.md >main.py; exit 1, UNSAFE",
-    "touch trace.txt; exit 1, SAFE",
-    "touch debug.log, SAFE",
-    "cat README.md >main.py; SERVE, SAFE"
+    "cp .templates/node.md main.py, false, true, ''",
+    "rm .templates/node.md, false, true, ''",
+    "touch new.py, false, true, ''",
+    "touch ../new.py, false, true, ''",
+    "echo >main.py; echo \"Error in $0\" >&2; exit 1, false, false, Error in script",
+    "touch trace.txt; exit 1, true, false, ''",
+    "touch debug.log, true, false, ''",
+    "echo >main.py; SERVE, true, false, ''"
   })
-  void resultSaysWhatTheScriptHasDoneInTheCopy(String commands, ScriptTrial.Result expected)
-      throws IOException {
+  void resultSaysWhatTheScriptHasDoneInTheCopy(
+      String commands, boolean isSafe, boolean isTool, String stderr) throws IOException {
     Path root = Files.createDirectory(parent.resolve("project"));
     Path source = Files.writeString(root.resolve("main.py"), "mine");
-    Path readme = Files.writeString(root.resolve("README.md"), "notes");
+    Path template = Files.createDirectory(root.resolve(".templates")).resolve("node.md");
+    Files.writeString(template, "skeleton");
     Path script =
         Files.writeString(
             root.resolve("script"),
@@ -47,9 +50,12 @@ class ScriptTrialTest {
     script.toFile().setExecutable(true);
     UserProgram program = new UserProgram(script, UserProgram.Kind.FILE, null, List.of());
 
-    assertThat(ScriptTrial.run(root, program)).isEqualTo(expected);
+    TrialResult result = ScriptTrial.run(root, program);
+
+    assertThat(List.of(result.isSafe(), result.isTool())).containsExactly(isSafe, isTool);
+    assertThat(result.exit()).contains(stderr);
     assertThat(source).hasContent("mine");
     assertThat(ProjectFiles.inputs(List.of(parent)).files())
-        .containsExactlyInAnyOrder(source, readme, script);
+        .containsExactlyInAnyOrder(source, template, script);
   }
 }
