@@ -403,6 +403,17 @@ class ProjectTest {
   }
 
   @Test
+  void libraryBesideAScriptHidesAnotherOfItsName() throws IOException {
+    write("node/util.py", "'echo_ok'");
+    write("deploy/util.py", "");
+    for (String script : List.of("node/main.py", "deploy/main.py")) {
+      write(script, "#!/usr/bin/env python3\nimport util").toFile().setExecutable(true);
+    }
+
+    assertThat(nodes()).containsExactly("--bin node/main.py");
+  }
+
+  @Test
   void listOfUnusedProgramsHasABound() throws IOException {
     writeNode("echo.py");
     for (int i = 0; i < 100; i++) {

@@ -74,6 +74,7 @@ public final class ProgramSearch {
   private final List<UserProgram> nodes = new ArrayList<>();
   private final Map<UserProgram, Set<String>> mentionedChallenges = new HashMap<>();
   private final Map<UserProgram, Supplier<Collection<Path>>> usedFilesByProgram = new HashMap<>();
+  private final Map<Map.Entry<Path, Pattern>, Boolean> searches = new HashMap<>();
   private final List<UserProgram> scripts = new ArrayList<>();
   private final List<UserProgram> tools = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
@@ -146,7 +147,8 @@ public final class ProgramSearch {
 
   /** Returns whether the source of a program reads messages, unlike that of a generator. */
   boolean readsStdin(UserProgram program) {
-    return INPUT.matcher(textOf(usedFilesByProgram.getOrDefault(program, List::of).get())).find();
+    return usedFilesByProgram.getOrDefault(program, List::of).get().stream()
+        .anyMatch(file -> contains(file, INPUT));
   }
 
   boolean isScript(UserProgram program) {
@@ -165,11 +167,11 @@ public final class ProgramSearch {
 
   /** Returns a file that shows the protocol. */
   Optional<Path> findSourceOfNode() {
-    return files.stream().filter(ProgramSearch::showsProtocol).findFirst();
+    return files.stream().filter(this::showsProtocol).findFirst();
   }
 
-  private static boolean showsProtocol(Path file) {
-    return PROTOCOL.matcher(FileSnapshot.readStart(file)).find();
+  private boolean showsProtocol(Path file) {
+    return contains(file, PROTOCOL);
   }
 
   private void findGoPrograms() {
@@ -251,29 +253,34 @@ public final class ProgramSearch {
       int programCount,
       List<Path> ownFiles,
       Supplier<Collection<Path>> usedFiles) {
-    String source = textOf(ownFiles);
-    boolean isNode = PROTOCOL.matcher(source).find();
+    Collection<Path> sources = ownFiles;
+    boolean isNode = sources.stream().anyMatch(this::showsProtocol);
     boolean mayBeWrapper = programCount == 1 || names.namesOnlyChallenge(program);
-    boolean isShort = source.lines().count() <= MAX_LINES_OF_WRAPPER;
-    if (isNode ? challengesIn(source).isEmpty() : mayBeWrapper || isShort) {
-      source = textOf(usedFiles.get());
+    boolean isShort =
+        sources.stream().flatMap(file -> FileSnapshot.readStart(file).lines()).count()
+            <= MAX_LINES_OF_WRAPPER;
+    if (isNode ? challengesIn(sources).isEmpty() : mayBeWrapper || isShort) {
+      sources = usedFiles.get();
       isNode |=
-          PROTOCOL.matcher(source).find() && (mayBeWrapper || !challengesIn(source).isEmpty());
+          sources.stream().anyMatch(this::showsProtocol)
+              && (mayBeWrapper || !challengesIn(sources).isEmpty());
     }
     usedFilesByProgram.put(program, usedFiles);
-    mentionedChallenges.put(program, challengesIn(source));
+    mentionedChallenges.put(program, isNode ? challengesIn(sources) : Set.of());
     (isNode ? nodes : tools).add(program);
   }
 
-  private static String textOf(Collection<Path> files) {
-    return files.stream().map(FileSnapshot::readStart).collect(Collectors.joining("\n"));
-  }
-
-  private static Set<String> challengesIn(String source) {
+  private Set<String> challengesIn(Collection<Path> sources) {
     return MESSAGES.entrySet().stream()
-        .filter(entry -> entry.getValue().matcher(source).find())
+        .filter(entry -> sources.stream().anyMatch(file -> contains(file, entry.getValue())))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
+  }
+
+  /** Searches a file only once for a pattern, because many programs may share a library. */
+  private boolean contains(Path file, Pattern pattern) {
+    return searches.computeIfAbsent(
+        Map.entry(file, pattern), unused -> pattern.matcher(FileSnapshot.readStart(file)).find());
   }
 
   private static Pattern messagesOf(String types) {

@@ -80,7 +80,8 @@ public final class ProjectFiles {
     return FileSnapshot.of(
         List.of(root),
         path ->
-            nameOf(path).matches("[.](git|venv|env.*|.*cache)|.*[.]log")
+            nameOf(path).matches("[.](git|env.*|.*cache)|.*[.]log")
+                || Files.exists(path.resolve("pyvenv.cfg"))
                 || isRun(path)
                 || isGenerated(path)
                 || isOfMaelstrom(path));

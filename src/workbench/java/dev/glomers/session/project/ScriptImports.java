@@ -1,6 +1,7 @@
 package dev.glomers.session.project;
 
 import dev.glomers.support.files.FileSnapshot;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,9 @@ final class ScriptImports {
   private static final Pattern IMPORT =
       Pattern.compile("(?m)(^\\s*(import|from|use|load)|\\} from|\\brequire\\w*)\\b.*");
 
+  /** This bound keeps the search of a large repository linear in the number of its files. */
+  private static final int MAX_FILES_OF_SCRIPT = 50;
+
   private final Map<String, List<Path>> filesByName;
   private final Map<Path, List<Path>> importsByFile = new HashMap<>();
 
@@ -31,7 +35,7 @@ final class ScriptImports {
   Set<Path> filesUsedBy(Path script) {
     Set<Path> used = new LinkedHashSet<>();
     List<Path> unread = new ArrayList<>(List.of(script));
-    while (!unread.isEmpty()) {
+    while (!unread.isEmpty() && used.size() < MAX_FILES_OF_SCRIPT) {
       Path file = unread.remove(unread.size() - 1);
       if (used.add(file)) {
         unread.addAll(importsByFile.computeIfAbsent(file, this::readImports));
@@ -46,7 +50,16 @@ final class ScriptImports {
         .matcher(FileSnapshot.readStart(file))
         .results()
         .flatMap(statement -> Pattern.compile("[^\\w-]+").splitAsStream(statement.group()))
-        .flatMap(word -> filesByName.getOrDefault(word + extension, List.of()).stream())
+        .flatMap(word -> filesNamed(word + extension, file).stream())
+        .limit(MAX_FILES_OF_SCRIPT)
         .toList();
+  }
+
+  /** A file beside the importer hides all others of its name. */
+  private List<Path> filesNamed(String name, Path importer) {
+    Path sibling = importer.resolveSibling(name);
+    return Files.isRegularFile(sibling)
+        ? List.of(sibling)
+        : filesByName.getOrDefault(name, List.of());
   }
 }

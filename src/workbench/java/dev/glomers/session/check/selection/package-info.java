@@ -8,6 +8,9 @@
  * the built program have passed before. In a Quarkus project, {@code BeanCheck} builds the beans
  * before the check begins.
  *
+ * <p>Two classes guard against a wrong guess. A {@code Rivalry} tests the other programs that may
+ * be meant, and a {@code ScriptTrial} keeps a script from changing the user's files.
+ *
  * <p>The pipeline builds and runs programs only through a {@code Builder} and a {@code PartTester},
  * so a test of this package can replace both.
  */
