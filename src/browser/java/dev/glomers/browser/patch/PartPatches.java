@@ -54,6 +54,12 @@ public final class PartPatches {
     return overrides;
   }
 
+  /** A browser has no environment variables. */
+  @Patch(Part.class)
+  public static List<String> secrets(Part self) {
+    return List.of();
+  }
+
   @Patch(Part.class)
   public static String challenge(Part self) {
     return solution(self)
