@@ -7,6 +7,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
@@ -119,6 +120,9 @@ public final class Shrinker {
       String kind,
       BooleanSupplier shouldContinue,
       Consumer<Failure> preview) {
+    if (kind.equals(CommonAnomalies.REJECTED.name())) {
+      return Optional.empty(); // Maelstrom rejects a short enough run of any node.
+    }
     return findFailingPrefix(simulation, seed, kind, shouldContinue)
         .map(failure -> new Shrinker(simulation, shouldContinue, preview, failure).shrink());
   }

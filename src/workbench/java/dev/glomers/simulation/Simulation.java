@@ -4,8 +4,11 @@ import dev.glomers.part.CurrentPart;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.FaultOptions;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.workload.catalog.Workloads;
@@ -74,6 +77,7 @@ public final class Simulation {
   private OptionalLong maxEventsPerSecond = OptionalLong.empty();
 
   private boolean provokesWeaknesses;
+  private boolean failsOnObjection = true;
 
   /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
   private @Nullable Predicate<String> endsRunEarly;
@@ -246,6 +250,15 @@ public final class Simulation {
   }
 
   /**
+   * Returns a simulation whose runs fail only by their anomalies, even if Maelstrom would reject
+   * them. It suits a test that the user has not chosen, because a fault that lasts for the whole of
+   * a short test can keep even a correct node from serving any request.
+   */
+  public Simulation ignoringMaelstromsObjections() {
+    return modifiedCopy(copy -> copy.failsOnObjection = false);
+  }
+
+  /**
    * Returns a copy whose runs end soon after a violation is certain, which means that no
    * continuation of the run could be valid. The clients then start no more operations, and the
    * nodes get one more second to finish their work. Such a run is checked for safety only, and
@@ -327,12 +340,22 @@ public final class Simulation {
   }
 
   private Run execute(Supplier<Run> execution) {
-    return CurrentPart.callWith(
-        part,
-        () ->
-            platform instanceof SimulatedPlatform simulated
-                ? simulated.runWithCaveats(execution)
-                : execution.get());
+    Run run =
+        CurrentPart.callWith(
+            part,
+            () ->
+                platform instanceof SimulatedPlatform simulated
+                    ? simulated.runWithCaveats(execution)
+                    : execution.get());
+    return failsOnObjection ? failIfMaelstromObjects(run) : run;
+  }
+
+  /** A run that has failed anyway keeps its own anomalies, which explain more. */
+  private static Run failIfMaelstromObjects(Run run) {
+    List<String> objections = run.maelstrom().sentences();
+    return objections.isEmpty() || !run.anomalies().stream().allMatch(Anomaly::isWeakness)
+        ? run
+        : run.with(CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0))));
   }
 
   private Execution prepare(long seed, Trace trace) {
@@ -396,6 +419,7 @@ public final class Simulation {
     copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
     copy.maxEventsPerSecond = maxEventsPerSecond;
     copy.provokesWeaknesses = provokesWeaknesses;
+    copy.failsOnObjection = failsOnObjection;
     copy.endsRunEarly = endsRunEarly;
     return copy;
   }

@@ -89,8 +89,9 @@ class ExcusesTest {
   }
 
   @Test
-  void nodesThatAnswerOnlyOnceTheLatencyHasEndedAreInconclusive() {
-    assertInconclusive(run(slowLinKv(), ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE)));
+  void nodesThatAnswerOnlyOnceTheLatencyHasEndedAreRejected() {
+    Run run = run(slowLinKv(), ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE));
+    assertThat(anomalyKinds(run)).containsExactly("rejected");
   }
 
   @Test
@@ -103,9 +104,12 @@ class ExcusesTest {
   // Faults
 
   @Test
-  void nodesThatAnswerOnlyOnceTheFaultsHaveEndedAreInconclusive() {
+  void nodesThatAnswerOnlyOnceTheFaultsHaveEndedAreRejectedOrInconclusive() {
     NodeFactory late = ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE);
-    assertInconclusive(run(test("lin-kv", 2).nemesis(List.of("partition")), late));
+    assertThat(anomalyKinds(run(test("lin-kv", 2).nemesis(List.of("partition")), late)))
+        .containsExactly("rejected");
+    // Maelstrom lacks this fault.
+    assertInconclusive(run(test("lin-kv", 2).nemesis(List.of("loss")), late));
   }
 
   @Test

@@ -92,13 +92,14 @@ class LivenessCheckerTest {
   }
 
   @Test
-  void correctNodeIsValidEvenIfEveryCompareAndSetExpectsTheWrongValue() {
+  void correctNodeHasNoAnomalyEvenIfEveryCompareAndSetExpectsTheWrongValue() {
     Part part = FixedTuning.part("lin-kv");
     OfficialTest shortTest =
         part.tests().get(0).but().nemesis(List.of()).timeLimit(1).rate(3).build();
     Run run = Simulation.of(part, shortTest).run(1);
     assertThat(run.anomalies()).isEmpty();
-    assertThat(run.maelstrom().objections()).contains("no cas succeeds");
+    assertThat(run.inconclusive()).isTrue();
+    assertThat(run.passesMaelstrom()).isFalse();
   }
 
   private static void assertNothingIsBlamedOnTheNetwork(Run run) {

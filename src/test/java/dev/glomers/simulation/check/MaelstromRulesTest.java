@@ -11,8 +11,13 @@ import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.search.Swarm;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.Findings;
 import dev.glomers.workload.HandmadeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +26,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the prediction of Maelstrom's verdict. A run counts as passing Maelstrom only if Maelstrom
@@ -58,6 +65,10 @@ class MaelstromRulesTest {
   record ListCommittedOffsetsOk(Map<String, Integer> offsets) {}
 
   record Gossip() {}
+
+  record Generate() {}
+
+  record GenerateOk(Object id) {}
 
   record Txn() {}
 
@@ -198,6 +209,65 @@ class MaelstromRulesTest {
     assertThat(run.maelstrom().objections()).contains("a node does not accept topology");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "loss"})
+  void idsThatMaelstromCannotSortFailTheRunWhateverItsFaults(String fault) {
+    OfficialTest test =
+        OfficialTest.of("unique-ids").timeLimit(2).read(TestOption.NEMESIS, fault).build();
+    NodeFactory objectIds =
+        node ->
+            (cluster, on) ->
+                on.request(
+                    Generate.class,
+                    unused -> new GenerateOk(Map.of("n", node.scheduler().random().nextLong())));
+    assertThat(Simulation.of(test, objectIds).run(1).anomalies())
+        .extracting(Anomaly::kind)
+        .containsExactly("rejected");
+  }
+
+  @Test
+  void typeThatSucceedsOnlyAfterThePartitionsFailsTheRunButNotASwarm() {
+    OfficialTest test =
+        OfficialTest.of("unique-ids").timeLimit(12).nemesis(List.of("partition")).build();
+    AtomicBoolean isMainPhase = new AtomicBoolean();
+    NodeFactory lateStarter =
+        node ->
+            (cluster, on) ->
+                on.request(
+                    Generate.class,
+                    unused -> {
+                      if (isMainPhase.get()) {
+                        throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "not yet");
+                      }
+                      return new GenerateOk(node.scheduler().random().nextLong());
+                    });
+    Trace phases =
+        new Trace() {
+          @Override
+          public void phase(long timeNanos, String name) {
+            isMainPhase.set(name.equals(MAIN_PHASE));
+          }
+        };
+    Simulation simulation = Simulation.of(test, lateStarter);
+
+    assertThat(simulation.run(1, phases).gravestAnomaly().words()).endsWith("no generate succeeds");
+    Swarm swarm = new Swarm(simulation, List.of("partition"));
+    for (long seed = 1; seed <= 20; seed++) {
+      assertThat(swarm.of(seed).run(seed, phases).anomalies())
+          .noneMatch(CommonAnomalies.REJECTED::matches);
+    }
+  }
+
+  @Test
+  void typeWithOnlyRegularFailuresLeavesTheVerdictOpen() {
+    HandmadeHistory history = new HandmadeHistory(1);
+    history.refuse(0, new Read());
+    Findings findings =
+        MaelstromRules.check(G_SET, new OperationStats(history.history()), failure -> true);
+    assertThat(findings.maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
+    assertThat(findings.skippedChecks()).anyMatch(SkippedCheck::leavesVerdictOpen);
+  }
+
   @Test
   void verdictIsUnknownIfAPollReturnsAKeyThatOurClientIgnores() {
     OfficialTest test = OfficialTest.of("kafka").nodeCount(1).rate(50).timeLimit(5).build();
@@ -264,6 +334,7 @@ class MaelstromRulesTest {
   }
 
   private static MaelstromVerdict check(OfficialTest test, HandmadeHistory history) {
-    return MaelstromRules.check(test, new OperationStats(history.history()));
+    return MaelstromRules.check(test, new OperationStats(history.history()), failure -> false)
+        .maelstromVerdict();
   }
 }

@@ -210,6 +210,13 @@ class KafkaCheckerTest {
     assertThat(history.check(checker()).maelstromVerdict().passes()).isEqualTo(passes);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0 s1=1@600000000, 0", "0 s1=1@600000000; 0 s2=1@600000000, 1"})
+  void maelstromObjectsIfTheOffsetsOfAllLogsExhaustItsMemory(String steps, int objectionCount) {
+    play(steps);
+    assertThat(history.check(checker()).maelstromVerdict().objections()).hasSize(objectionCount);
+  }
+
   @Test
   void figuresReportKeysAcknowledgedSendsAndLargestOffset() {
     play("0 s1=1@3; 0 s1=2@7; 0 s2=1?; 1 uncommitted p1@0 3=1");

@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.HandmadeHistory;
 import java.util.List;
 import java.util.Map;
@@ -104,10 +105,10 @@ class SetCheckerTest {
   }
 
   @Test
-  void maelstromIsPredictedToRejectARunWithoutAStableElement() {
-    play("0 +0?; heal 0 1 2; 1 =x");
-    assertThat(history.check(checker()).maelstromVerdict().objections())
-        .containsExactly("no added value is ever read");
+  void runWithoutAnAddDecidesNothing() {
+    play("heal 0 1 2; 1 =");
+    assertThat(history.check(checker()).skippedChecks()).anyMatch(SkippedCheck::leavesVerdictOpen);
+    assertThat(history.check(checker()).maelstromVerdict().passes()).isFalse();
   }
 
   @Test

@@ -62,23 +62,25 @@ class UniqueIdsCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          1                       | -2                      | true  | 0
-          "a"                     | "{"                     | true  | 0
-          ["n0",1]                | ["n\\"{",22]            | true  | 0
-          {"n":1}                 | null                    | true  | 0
-          {"n":1}                 | {"n":2}                 | true  | 1
-          1                       | "a"                     | true  | 1
-          [{"n":1}]               | [{"n":2}]               | false | 0
-          ["a"]                   | [1]                     | false | 0
-          1.000000000000000000001 | 1.000000000000000000002 | false | 0
+          1                       | -2                      | 0
+          1                       | 1.5                     | 0
+          "a"                     | "{"                     | 0
+          ["a",1]                 | ["a",2]                 | 0
+          ["a"]                   | [1,2]                   | 0
+          {"n":1}                 | null                    | 0
+          {"n":1}                 | {"n":2}                 | 1
+          1                       | "a"                     | 1
+          [1]                     | "a"                     | 1
+          ["a",{"n":1}]           | ["a",{"n":2}]           | 1
+          ["a"]                   | [1]                     | 1
+          1.000000000000000000001 | 1.000000000000000000002 | 1
           """)
-  void idsThatMaelstromCannotSortAffectItsPredictedVerdictButAreNoAnomaly(
-      String firstId, String secondId, boolean predictable, int objectionCount) {
+  void maelstromObjectsToIdsThatItCannotSortOrTellApart(
+      String firstId, String secondId, int objectionCount) {
     issueId(0, Json.ofTrustedText(firstId));
     issueId(1, Json.ofTrustedText(secondId));
     Findings findings = history.check(workload.checker());
     assertThat(findings.anomalies()).isEmpty();
-    assertThat(findings.maelstromVerdict().predictable()).isEqualTo(predictable);
     assertThat(findings.maelstromVerdict().objections()).hasSize(objectionCount);
   }
 }

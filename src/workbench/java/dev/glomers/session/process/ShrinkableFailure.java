@@ -10,6 +10,7 @@ import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.process.ProcessShrinker.Confirmation;
 import dev.glomers.session.process.ProcessShrinker.Reproduction;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
@@ -42,10 +43,12 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
 
   /**
    * Returns whether a smaller test could make the explanation clearer. A crash or a violation of
-   * the protocol is clear at once, and the limits apply only to the whole test.
+   * the protocol is clear at once. The limits and Maelstrom's objections apply to the whole test.
    */
   boolean isWorthShrinking() {
-    return !run.valid() && !explanation.headline().isCause();
+    return !run.valid()
+        && !CommonAnomalies.REJECTED.matches(run.gravestAnomaly())
+        && !explanation.headline().isCause();
   }
 
   /** Searches for a smaller test that fails in the same way, and returns the report on it. */

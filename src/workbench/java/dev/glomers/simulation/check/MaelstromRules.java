@@ -3,6 +3,10 @@ package dev.glomers.simulation.check;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.Findings;
+import java.util.function.Predicate;
 
 /**
  * Predicts the result of the checks that Maelstrom applies to every workload. Unlike {@link
@@ -28,16 +32,28 @@ final class MaelstromRules {
   /**
    * Applies Jepsen's statistics checker, which requires every type of operation to succeed at least
    * once, and Maelstrom's availability checker.
+   *
+   * @param isRegularFailure selects the errors that are the right result of their operation. A type
+   *     that has only such errors shows that the test is too short, and nothing about the nodes.
    */
-  static MaelstromVerdict check(OfficialTest test, OperationStats stats) {
-    MaelstromVerdict verdict = MaelstromVerdict.NO_OBJECTION;
-    for (String type : stats.failuresOfTypesThatNeverSucceeded().keySet()) {
-      verdict = verdict.and(MaelstromVerdict.objection("no " + type + " succeeds"));
-    }
+  static Findings check(
+      OfficialTest test, OperationStats stats, Predicate<Operation> isRegularFailure) {
+    Findings findings = new Findings();
+    stats
+        .failuresOfTypesThatNeverSucceeded()
+        .forEach(
+            (type, failures) -> {
+              if (failures.stream().allMatch(isRegularFailure)) {
+                findings.skip(new SkippedCheck.NoSuccess(type, SkippedCheck.Excuse.SHORT_TEST));
+                findings.addPrediction(MaelstromVerdict.UNKNOWN);
+              } else {
+                findings.addPrediction(MaelstromVerdict.objection("no " + type + " succeeds"));
+              }
+            });
     // Maelstrom rounds the availability to a float, so 9 successes out of 10 fall short of 0.9.
     if ((float) stats.availability() < test.share()) {
-      verdict = verdict.and(MaelstromVerdict.objection("too few operations succeed"));
+      findings.addPrediction(MaelstromVerdict.objection("too few operations succeed"));
     }
-    return verdict;
+    return findings;
   }
 }

@@ -11,6 +11,7 @@ import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Findings;
+import dev.glomers.workload.Workload;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,7 +61,10 @@ public final class RunChecker {
         new LivenessChecker(test, clients.workload(), stats, hadFaults)
             .check(clients.history(), servers.endState(healedNodes));
     Findings workload = checkWorkload(convergingNodes);
-    return combine(stats, List.of(), workload, liveness, predictMaelstrom(stats, workload));
+    Findings maelstrom = applyMaelstromRules(stats);
+    maelstrom.skippedChecks().forEach(liveness::skip);
+    MaelstromVerdict verdict = maelstrom.maelstromVerdict().and(workload.maelstromVerdict());
+    return combine(stats, List.of(), workload, liveness, verdict);
   }
 
   /**
@@ -111,25 +115,29 @@ public final class RunChecker {
     return findings;
   }
 
-  private MaelstromVerdict predictMaelstrom(OperationStats stats, Findings workload) {
+  /** Applies the rules that Maelstrom has for every workload, if they can be applied to the run. */
+  private Findings applyMaelstromRules(OperationStats stats) {
     // Which messages a silenced node loses depends on timing, which would differ in Maelstrom.
-    if (!MaelstromRules.supports(test)
-        || manualActions.appliedAny()
-        || world.protocolMonitor().isAnyNodeSilenced()
-        || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
-      // The verdict on init and topology still holds, because those requests begin the run.
-      return clients.setUpVerdict().and(MaelstromVerdict.UNKNOWN);
-    }
-    MaelstromVerdict verdict =
-        clients
-            .setUpVerdict()
-            .and(MaelstromRules.check(test, stats))
-            .and(workload.maelstromVerdict());
+    boolean isComparable =
+        MaelstromRules.supports(test)
+            && !manualActions.appliedAny()
+            && !world.protocolMonitor().isAnyNodeSilenced()
+            && !world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts();
+    Workload workload = clients.workload();
+    Findings findings =
+        isComparable
+            ? MaelstromRules.check(test, stats, workload::isRegularFailure)
+            : new Findings();
     // Maelstrom runs the final operations of a slow network with its latency, and we do not.
-    boolean finalOperationsDiffer =
-        SlowNetwork.canCauseTimeouts(test, clients.workload())
-            && clients.workload().hasFinalOperations();
-    return finalOperationsDiffer ? verdict.and(MaelstromVerdict.UNKNOWN) : verdict;
+    if (!isComparable
+        || (SlowNetwork.canCauseTimeouts(test, workload) && workload.hasFinalOperations())) {
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
+    }
+    // The set-up precedes all faults, except those that a user injects by hand.
+    if (!manualActions.injectedFaults()) {
+      findings.addPrediction(clients.setUpVerdict());
+    }
+    return findings;
   }
 
   private CheckResults combineWithoutLiveness(

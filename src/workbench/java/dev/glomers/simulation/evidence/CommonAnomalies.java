@@ -175,7 +175,7 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("rejected", FAILED_OPERATION, AT_THE_END)
           .meaning(
-              "Maelstrom would [reject the official test's run](../from-maelstrom.md#the-verdict-can-differ), although it has no other failure. Only `glomers check` reports this kind.")
+              "Maelstrom would [reject the run](../from-maelstrom.md#the-verdict-can-differ), although it has no other failure.")
           .basis(
               new Requirement(
                   Source.maelstromCode("core.clj").byInference(),

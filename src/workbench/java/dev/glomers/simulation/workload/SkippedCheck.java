@@ -134,9 +134,18 @@ public sealed interface SkippedCheck {
 
   /** A skipped check that was read from a file, or that a user's program has supplied. */
   record Text(String description) implements SkippedCheck {
+    /** The name of the check that is skipped if the simulator runs a bean differently. */
+    public static final String REAL_VERDICT = "the verdict of real processes";
+
     /** The stored form has only these names to tell the kinds apart, so they must never change. */
     private static final List<String> NAMES_OF_OPEN_CHECKS =
-        List.of("never-ok", "went-back", "whether key", "the history", "the rest of the run");
+        List.of(
+            "never-ok",
+            "went-back",
+            "whether key",
+            "the history",
+            "the rest of the run",
+            REAL_VERDICT);
 
     @Override
     public boolean leavesVerdictOpen() {
@@ -148,6 +157,7 @@ public sealed interface SkippedCheck {
   enum Excuse {
     FAULTS("faults may be the reason"),
     SLOW_NETWORK("the network's latency may be the reason"),
+    SHORT_TEST("the test may be too short"),
     FAILURES_ALLOWED("a correct node may fail some operations"),
     NEVER_HEALED("the faults never ended for that node");
 

@@ -29,7 +29,10 @@ final class KafkaChecker implements Checker {
    * The sum of all keys' highest offsets up to which Jepsen's checker is known to fit in memory.
    * That checker allocates a vector for each key with one slot for every offset.
    */
-  private static final double MAX_JEPSEN_SLOTS = 1e7;
+  private static final double HARMLESS_SLOTS = 1e7;
+
+  /** This sum needs more than 5 GB, and exhausts Maelstrom's default heap on a machine of 20 GB. */
+  private static final double FATAL_SLOTS = 1e9;
 
   private final List<PollReply> pollReplies;
   private final CommitTracker commits;
@@ -131,7 +134,12 @@ final class KafkaChecker implements Checker {
   /** Jepsen's checker may throw an exception if no poll had messages, or if offsets are huge. */
   private void predictMaelstromVerdict(KafkaHistory history) {
     double slots = history.logs().stream().mapToDouble(KeyLog::highestOffset).sum();
-    if (pollReplies.isEmpty() || slots > MAX_JEPSEN_SLOTS) {
+    if (slots > FATAL_SLOTS) {
+      findings.addPrediction(
+          MaelstromVerdict.objection(
+              "the highest offsets of all logs add up to more than a billion, because its checker"
+                  + " needs memory for every lower offset"));
+    } else if (pollReplies.isEmpty() || slots > HARMLESS_SLOTS) {
       findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
   }

@@ -16,6 +16,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.Source;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
@@ -152,6 +153,9 @@ public final class SetChecker implements Checker {
       checkReturnedValues(read, history, refusedElements);
     }
     checkMonotonicReads(history, endState);
+    if (elements.isEmpty() && endState.allNodesRecovered()) {
+      findings.skip(new SkippedCheck.NoSuccess("add", SkippedCheck.Excuse.SHORT_TEST));
+    }
     addFigures(elements);
     predictMaelstromVerdict(elements, history.reads());
     return findings;
@@ -262,8 +266,8 @@ public final class SetChecker implements Checker {
 
   private void predictMaelstromVerdict(List<ElementHistory> elements, List<Operation> reads) {
     if (elements.stream().noneMatch(element -> element.isStable() || element.isLost())) {
-      // Jepsen's result for such a history is "unknown", which does not pass.
-      findings.addPrediction(MaelstromVerdict.objection("no added value is ever read"));
+      // Jepsen's result for such a history is "unknown" too.
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
     if (reads.stream().noneMatch(read -> read.isFinal() && read.isOfMaelstrom())) {
       // Maelstrom does not retry a final read, so it would judge by a read from before the

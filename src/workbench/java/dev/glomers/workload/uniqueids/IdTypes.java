@@ -2,59 +2,74 @@ package dev.glomers.workload.uniqueids;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.PlainJson;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the JSON types of the generated ids, to predict whether Maelstrom's checker can handle
- * them.
+ * Collects the generated IDs, to predict whether Maelstrom's checker can handle them.
  *
- * <p>The protocol allows any JSON value as an id. But Maelstrom sorts the ids to report the lowest
- * and the highest, and throws an exception if Clojure cannot compare two of them. It also reads
- * decimals as doubles, so two different decimal ids may be equal for Maelstrom.
+ * <p>The protocol allows any JSON value as an ID. But Maelstrom looks for the lowest and the
+ * highest ID, and throws an exception if Clojure cannot compare two of them. It also reads decimals
+ * as doubles, so two different decimal IDs may be equal for Maelstrom.
  */
 final class IdTypes {
-  private static final String STRING_SHAPE = "\"\"";
-  private static final String INTEGER_SHAPE = "0";
-  private static final Pattern STRING_LITERAL = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
-  private static final Pattern INTEGER_LITERAL = Pattern.compile("-?\\d+");
+  private final List<@Nullable Object> ids = new ArrayList<>();
 
-  /** Matches the shape of a string, an integer, or an array that nests only those types. */
-  private static final Pattern SORTABLE_SHAPE = Pattern.compile("[\"0\\[\\],\\s]+");
+  /** Two values cannot be compared. The message says what they are. */
+  private static final class IncomparableException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
 
-  /**
-   * The distinct shapes of the ids. The shape of an id is its JSON text with every string emptied
-   * and every integer replaced by 0, so {@code ["n1",42]} has the shape {@code ["",0]}.
-   */
-  private final Set<String> shapes = new HashSet<>();
-
-  private int nonNullIdCount;
+    IncomparableException(String values) {
+      super(values);
+    }
+  }
 
   void add(Json id) {
-    if (!id.isNull()) {
-      shapes.add(shape(id.toString()));
-      nonNullIdCount++;
-    }
+    ids.add(PlainJson.of(id));
   }
 
-  private static String shape(String text) {
-
-    String withEmptyStrings = STRING_LITERAL.matcher(text).replaceAll(STRING_SHAPE);
-    return INTEGER_LITERAL.matcher(withEmptyStrings).replaceAll(INTEGER_SHAPE);
-  }
-
-  /** Predicts whether Maelstrom can sort the collected ids, and objects if it cannot. */
   MaelstromVerdict verdict() {
-    if (nonNullIdCount < 2) {
-      return MaelstromVerdict.NO_OBJECTION;
-    } else if (shapes.stream().anyMatch(shape -> shape.startsWith("{"))) {
-      return MaelstromVerdict.objection("an id is a JSON object, because it sorts the ids");
-    } else if (shapes.contains(STRING_SHAPE) && shapes.contains(INTEGER_SHAPE)) {
-      return MaelstromVerdict.objection("ids are both strings and numbers, because it sorts them");
+    Set<Object> decimals = new HashSet<>();
+    if (ids.stream().anyMatch(id -> id instanceof Double && !decimals.add(id))) {
+      return MaelstromVerdict.objection("two IDs round to the same double");
     }
-    boolean sortable =
-        shapes.size() == 1 && SORTABLE_SHAPE.matcher(shapes.iterator().next()).matches();
-    return sortable ? MaelstromVerdict.NO_OBJECTION : MaelstromVerdict.UNKNOWN;
+    try {
+      Object lowest = null;
+      Object highest = null;
+      for (Object id : ids) {
+        lowest = lowest == null || compare(id, lowest) < 0 ? id : lowest;
+        highest = compare(id, highest) > 0 ? id : highest;
+      }
+      return MaelstromVerdict.NO_OBJECTION;
+    } catch (IncomparableException e) {
+      return MaelstromVerdict.objection("IDs have " + e.getMessage() + ", which it cannot sort");
+    }
+  }
+
+  /** Compares two values as Clojure does. Null is the lowest, and a shorter array is lower. */
+  private static int compare(@Nullable Object first, @Nullable Object second) {
+    if (first == null || second == null) {
+      return Boolean.compare(first != null, second != null);
+    } else if (first instanceof String a && second instanceof String b) {
+      return a.compareTo(b);
+    } else if (first instanceof Boolean a && second instanceof Boolean b) {
+      return a.compareTo(b);
+    } else if (first instanceof Number && second instanceof Number) {
+      return new BigDecimal(first.toString()).compareTo(new BigDecimal(second.toString()));
+    } else if (first instanceof List<?> a && second instanceof List<?> b) {
+      int order = Integer.compare(a.size(), b.size());
+      for (int i = 0; order == 0 && i < a.size(); i++) {
+        order = compare(a.get(i), b.get(i));
+      }
+      return order;
+    }
+    boolean hasObject = first instanceof Map || second instanceof Map;
+    throw new IncomparableException(hasObject ? "JSON objects" : "different JSON types");
   }
 }

@@ -10,11 +10,9 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -34,28 +32,20 @@ final class TrialJudge {
   }
 
   /**
-   * Returns a trial's run with the anomalies that count on the ladder. An official test also fails
-   * by any objection of Maelstrom, and has the weaknesses that {@link OfficialAdvice} finds. Any
-   * other run counts for nothing if its only failures are of the kinds that a correct node can have
-   * by chance, because the official test will decide those.
+   * Returns a trial's run with the anomalies that count on the ladder. An official test also has
+   * the weaknesses that {@link OfficialAdvice} finds. Any other run counts for nothing if its only
+   * failures are of the kinds that a correct node can have by chance, and neither do Maelstrom's
+   * objections to it, because the official test will decide those.
    */
   Run judge(Trial trial, Run run, Transcript transcript) {
     if (ladder.isOfficial(trial)) {
-      return OfficialAdvice.addWeaknesses(part, failIfMaelstromObjects(run), transcript);
+      return OfficialAdvice.addWeaknesses(part, run, transcript);
     }
-    Run failures = run.without(Anomaly::isWeakness);
+    Run counted = run.without(CommonAnomalies.REJECTED::matches);
+    Run failures = counted.without(Anomaly::isWeakness);
     boolean mayBeChance =
         !failures.valid() && failures.anomalies().stream().allMatch(this::needsManyOperations);
-    return mayBeChance ? run.without(anomaly -> true) : run;
-  }
-
-  /** A run that has failed anyway keeps its own anomalies, which explain more. */
-  private static Run failIfMaelstromObjects(Run run) {
-    List<String> objections = run.maelstrom().sentences();
-    if (objections.isEmpty() || !run.without(Anomaly::isWeakness).valid()) {
-      return run;
-    }
-    return run.with(CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0))));
+    return mayBeChance ? run.without(anomaly -> true) : counted;
   }
 
   private boolean needsManyOperations(Anomaly anomaly) {
