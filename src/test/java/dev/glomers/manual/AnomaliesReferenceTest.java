@@ -140,14 +140,14 @@ class AnomaliesReferenceTest {
   @Test
   void pageListsExactlyTheChecksThatARunCanSkip() throws IOException {
     List<SkippedCheck> checks = new ArrayList<>(List.of(SkippedCheck.Simple.values()));
+    checks.add(new SkippedCheck.Text(SkippedCheck.Text.REAL_VERDICT));
     checks.add(new SkippedCheck.EndedEarly(1));
     checks.add(new SkippedCheck.MachineOverloaded(1));
     checks.add(new SkippedCheck.NoSuccess("", SkippedCheck.Excuse.FAULTS));
     checks.add(new SkippedCheck.SearchTooLarge(1, 1, ""));
     assertThat(SkippedCheck.class.getPermittedSubclasses())
         .as("this test needs a sample of each type of skipped check")
-        .allMatch(
-            type -> type == SkippedCheck.Text.class || checks.stream().anyMatch(type::isInstance));
+        .allMatch(type -> checks.stream().anyMatch(type::isInstance));
 
     Set<String> names =
         checks.stream()

@@ -11,6 +11,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.world.CannotSimulateException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,5 +70,10 @@ class CaveatsTest {
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.unchecked()).anyMatch(note -> note.contains(construct));
     assertThat(run.maelstrom().predictable()).isFalse();
+  }
+
+  @Test
+  void constructThatMayHideAnAnomalyMakesTheRunInconclusive() {
+    assertThat(run(Unsimulated.Locked.class).inconclusive()).isTrue();
   }
 }

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 /** Limits the verdict on a run to what remains true despite the {@link Caveat}s of its nodes. */
 record Caveats(List<Caveat> all) {
   /**
-   * Returns the run with a skipped check for each caveat, and without a claim about Maelstrom.
+   * Returns the run with a skipped check for each caveat, and without a claim about Maelstrom. A
+   * caveat that could have caused an anomaly could also hide one, so it makes a run inconclusive.
    *
    * @throws CannotSimulateException if the run is invalid, and a caveat may be the reason
    */
@@ -36,8 +37,11 @@ record Caveats(List<Caveat> all) {
     }
     List<SkippedCheck> skipped = new ArrayList<>();
     for (Caveat caveat : all) {
-      skipped.add(
-          new SkippedCheck.Text("whether real processes behave the same: " + caveat.description()));
+      String check =
+          caveat.withholdsVerdict()
+              ? SkippedCheck.Text.REAL_VERDICT
+              : "whether real processes behave the same";
+      skipped.add(new SkippedCheck.Text(check + ": " + caveat.description()));
     }
     skipped.addAll(run.skippedChecks());
     return new Run(
