@@ -40,6 +40,7 @@ public final class PartProperties {
           "heal",
           "recovery",
           "no-wrap-around",
+          "new-clients",
           "jitter",
           "stalls",
           "startup",

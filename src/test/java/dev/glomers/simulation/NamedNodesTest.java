@@ -9,6 +9,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests runs whose nodes have names other than {@code n0}, {@code n1} and so on. */
@@ -31,6 +32,15 @@ class NamedNodesTest {
     assertThat(trace)
         .contains("\"node_ids\":[\"west\",\"East\",\"db.3\"]", "\"topology\":{\"west\":[")
         .doesNotContainPattern("\\bn\\d");
+  }
+
+  @Test
+  void workloadNamesItsNodesAsMaelstromDoes() {
+    Part echo = Parts.find().ofWorkload("echo");
+
+    assertThat(echo.tests().get(0).nodeIds()).containsExactly("n1", "n2", "n3", "n4", "n5");
+    assertThat(echo.with(Map.of("glomers.part.node-count", "2")).tests().get(0).nodeIds())
+        .containsExactly("n0", "n1");
   }
 
   @Test

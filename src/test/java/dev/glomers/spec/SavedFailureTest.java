@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.explanation.Shrinker;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
@@ -61,6 +62,16 @@ class SavedFailureTest {
     String text = "{\"part\":\"%s\",\"seed\":7,\"options\":{},\"format\":%d}";
     assertThat(read(text.formatted(part, format)).toSpec(null).properties())
         .isEqualTo(getsMemory ? Map.of("glomers.durability", "memory") : Map.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6c, 4, true", "2, 2, true", "6c, 5, false", "3c, 4, false"})
+  void failureOfAnEarlierFormatOpensNewClientsAsItsRunDid(
+      String part, int format, boolean opensNewClients) throws IOException {
+    String text = "{\"part\":\"%s\",\"seed\":7,\"options\":{},\"format\":%d}";
+    TestSpec spec = read(text.formatted(part, format)).toSpec(null);
+    assertThat(spec.options().containsKey(TestOption.NEW_CLIENTS)).isEqualTo(opensNewClients);
+    assertThat(spec.isOfficial()).isTrue();
   }
 
   @Test

@@ -293,12 +293,12 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
   }
 
   /**
-   * Returns whether every option that Maelstrom lacks is at its default. {@link TestOption#STARTUP}
-   * does not count, because Maelstrom always needs some time to start.
+   * Returns whether every option that Maelstrom lacks is at its default, or {@linkplain
+   * TestOption#keepsTestOfficial keeps the test official}.
    */
   public boolean usesOnlyMaelstromOptions() {
     return TestOption.nonMaelstromOptions().stream()
-        .filter(option -> !option.equals(TestOption.STARTUP))
+        .filter(option -> !option.keepsTestOfficial())
         .filter(option -> !Objects.equals(values.get(option), false)) // The flag is off.
         .allMatch(option -> Objects.equals(values.get(option), option.defaultValue()));
   }

@@ -86,11 +86,13 @@ public final class Parts {
 
   /**
    * Returns an ad hoc part for testing a workload that the user named directly. The part has no
-   * file of its own, so its test has Maelstrom's default options and no performance limits.
+   * file of its own, so its test has Maelstrom's default options and names of nodes, and no
+   * performance limits.
    */
   public Part ofWorkload(String workload) {
     List<ConfigSource> sources = partSources.sourcesOf(null);
-    Map<String, String> properties = Map.of(PartConfig.WORKLOAD, workload);
+    Map<String, String> properties =
+        Map.of(PartConfig.WORKLOAD, workload, "glomers.part.nodes", "n1,n2,n3,n4,n5");
     sources.add(new MapBackedConfigSource("the option --workload", properties, 1) {});
     return new Part(workload, sources);
   }

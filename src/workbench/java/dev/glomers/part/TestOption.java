@@ -97,7 +97,8 @@ public record TestOption<T>(
           INTEGER,
           5,
           POSITIVE,
-          "The number of nodes in the cluster, which are named n0, n1 and so on.");
+          "The number of nodes in the cluster, which are named n0, n1 and so on. Without this"
+              + " option, -w names its nodes n1 to n5, as Maelstrom does.");
 
   public static final TestOption<String> CONCURRENCY =
       declare(
@@ -257,6 +258,15 @@ public record TestOption<T>(
           "Turn off the imitation of a bug in Maelstrom's seq-kv service, which serves the wrong"
               + " version to a client that lags more than 32 versions behind.");
 
+  public static final TestOption<Boolean> NEW_CLIENTS =
+      declare(
+          "new-clients",
+          "",
+          text -> !text.equalsIgnoreCase("false"),
+          null,
+          "Open a new client after every operation with an unknown outcome, even in the workloads"
+              + " in which Maelstrom keeps the client. Saved failures before format 5 need this.");
+
   public static final TestOption<Integer> JITTER =
       declare(
           "jitter",
@@ -379,10 +389,27 @@ public record TestOption<T>(
     return option;
   }
 
+  /**
+   * Returns whether the official limits and Maelstrom's rules still apply to a test that sets this
+   * option. They leave it open how long the start takes, and which names the clients have.
+   */
+  public boolean keepsTestOfficial() {
+    return equals(STARTUP) || equals(NEW_CLIENTS);
+  }
+
   /** Returns the options that this project adds to those of {@code maelstrom test}. */
   static List<TestOption<?>> nonMaelstromOptions() {
     return List.of(
-        VICTIMS, HEAL, RECOVERY, NO_WRAP_AROUND, JITTER, STALLS, STARTUP, FAULTS, OPERATIONS);
+        VICTIMS,
+        HEAL,
+        RECOVERY,
+        NO_WRAP_AROUND,
+        NEW_CLIENTS,
+        JITTER,
+        STALLS,
+        STARTUP,
+        FAULTS,
+        OPERATIONS);
   }
 
   /**

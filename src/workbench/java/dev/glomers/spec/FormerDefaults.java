@@ -1,12 +1,14 @@
 package dev.glomers.spec;
 
 import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Migrates the test of a saved failure or an address from before {@link #CURRENT_FORMAT}. Such a
- * test records only the properties that the user had set, and the default durability was {@code
- * memory} when it was stored.
+ * test records only the settings that the user had made. When it was stored, the default durability
+ * was {@code memory}, and every unknown outcome opened a new client.
  */
 public final class FormerDefaults {
   /**
@@ -17,21 +19,33 @@ public final class FormerDefaults {
 
   private static final String DURABILITY = "glomers.durability";
 
+  private static final Set<String> WORKLOADS_THAT_KEEP_CLIENTS =
+      Set.of("unique-ids", "lin-kv", "txn-rw-register", "txn-list-append");
+
   private FormerDefaults() {}
 
   /**
-   * Returns a stored test with the properties that it needs to repeat its original run.
+   * Returns a stored test with the settings that it needs to repeat its original run.
    *
    * @param part the test's part, without the test's properties
+   * @param runsBeans false if the nodes run a module, which reads no properties
    */
-  public static TestSpec restore(TestSpec stored, long format, Part part) {
+  public static TestSpec restore(TestSpec stored, long format, Part part, boolean runsBeans) {
     if (format >= CURRENT_FORMAT) {
       return stored;
     }
-    Part configured = part.with(stored.properties());
-    boolean hasDefault =
-        configured.property(DURABILITY, String.class, "temporary").equals("temporary")
-            && !configured.overridden().containsKey(DURABILITY);
-    return hasDefault ? stored.but().properties(Map.of(DURABILITY, "memory")).build() : stored;
+    TestSpec.Builder restored = stored.but();
+    if (WORKLOADS_THAT_KEEP_CLIENTS.contains(part.tests().get(0).workload())) {
+      restored.option(TestOption.NEW_CLIENTS, "true");
+    }
+    if (runsBeans && hasDefaultDurability(part.with(stored.properties()))) {
+      restored.properties(Map.of(DURABILITY, "memory"));
+    }
+    return restored.build();
+  }
+
+  private static boolean hasDefaultDurability(Part part) {
+    return part.property(DURABILITY, String.class, "temporary").equals("temporary")
+        && !part.overridden().containsKey(DURABILITY);
   }
 }

@@ -169,9 +169,11 @@ public record SavedFailure(
             .properties(properties)
             .seed(seed)
             .build();
-    // A module reads no properties. An unknown part is reported when the test runs.
-    List<Part> parts = spec.program() == null ? Parts.find().matching(part) : List.of();
-    return parts.isEmpty() ? spec : FormerDefaults.restore(spec, format, parts.get(0));
+    // An unknown part is reported when the test runs.
+    List<Part> parts = Parts.find().matching(part);
+    return parts.isEmpty()
+        ? spec
+        : FormerDefaults.restore(spec, format, parts.get(0), spec.program() == null);
   }
 
   private @Nullable UserProgram programToReplay(@Nullable UserProgram replacement) {

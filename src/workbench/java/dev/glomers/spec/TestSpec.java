@@ -126,13 +126,9 @@ public record TestSpec(
     return modes.contains(mode);
   }
 
-  /**
-   * Returns whether the official test is unchanged apart from its start, so that the part's limits
-   * apply.
-   */
+  /** Returns whether the official test is unchanged, so that the part's limits apply. */
   public boolean isOfficial() {
-    // The official command leaves it to the machine how long the start takes.
-    return options.keySet().stream().allMatch(TestOption.STARTUP::equals)
+    return options.keySet().stream().allMatch(TestOption::keepsTestOfficial)
         && !has(Mode.SWARM)
         && interventions.isEmpty();
   }

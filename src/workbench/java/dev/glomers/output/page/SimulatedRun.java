@@ -52,10 +52,8 @@ public record SimulatedRun(
     }
     ModuleView module = address.needsModule() ? servedModule : null;
     Part unchanged = partByName.apply(address.part());
-    TestSpec spec = address.toSpec(unchanged::declares);
-    if (module == null) {
-      spec = FormerDefaults.restore(spec, address.version(), unchanged);
-    }
+    TestSpec stored = address.toSpec(unchanged::declares);
+    TestSpec spec = FormerDefaults.restore(stored, address.version(), unchanged, module == null);
     Part part = unchanged.with(spec.properties());
     if (part.lacksSelectedSolution()) {
       throw new InvalidSettingException("--solution: " + part.name() + " has no textbook solution");

@@ -28,13 +28,18 @@ final class ClientProcess {
   private final ClientConnection connection;
   private final Client client;
 
-  /** Connects a new client, whose number no other client of the run may have. */
-  ClientProcess(int number, ServerNode node, Workload workload, World world, History history) {
+  /** Starts a process, whose number no other process of the run may have. */
+  ClientProcess(
+      ClientConnection connection,
+      ServerNode node,
+      Workload workload,
+      World world,
+      History history) {
     this.world = world;
+    this.connection = connection;
     this.node = node;
     this.workload = workload;
     this.history = history;
-    connection = node.connectClient(number, workload.timeout());
     client = workload.openClient(connection);
   }
 

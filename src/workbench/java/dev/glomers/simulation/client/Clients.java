@@ -61,6 +61,7 @@ public final class Clients {
   private final Clock clock;
   private final Workload workload;
   private final int threadCount;
+  private final boolean opensNewClients;
   private final History history = new History();
   private final List<WorkerThread> threads = new ArrayList<>();
 
@@ -119,6 +120,7 @@ public final class Clients {
     clock = world.clock;
     allowedOperations = test.find(TestOption.OPERATIONS).map(Set::copyOf);
     threadCount = test.clients();
+    opensNewClients = test.find(TestOption.NEW_CLIENTS).orElse(false);
     maxIntervalNanos = 2e9 / test.rate();
     intervalRandom = world.random().of("times of operations");
     operationRandom = world.random().of("workload");
@@ -277,12 +279,16 @@ public final class Clients {
   }
 
   private ClientProcess openProcess(int process, String node) {
-    return new ClientProcess(process, servers.node(node), workload, world, history);
+    return startProcess(servers.node(node).connectClient(process, workload.timeout()));
+  }
+
+  private ClientProcess startProcess(ClientConnection connection) {
+    return new ClientProcess(connection, servers.node(connection.node()), workload, world, history);
   }
 
   /**
    * A simulated Jepsen worker thread, which sends one operation at a time to a fixed node. After an
-   * operation with an unknown outcome, the thread continues as a new process with a new client.
+   * operation with an unknown outcome, the thread continues as a new process.
    */
   private final class WorkerThread {
     private final int number;
@@ -355,6 +361,11 @@ public final class Clients {
     }
 
     private void replaceProcess(int newProcess) {
+      if (workload.reusesClients() && !opensNewClients) {
+        process.connection().continueAs(newProcess);
+        process = startProcess(process.connection());
+        return;
+      }
       // Maelstrom sends no probes, so a late reply to a probe breaks none of its rules.
       if (workload.reusesClients() || phase == Phase.PROBE) {
         process.connection().abandon();

@@ -35,7 +35,7 @@ public final class ClientConnection implements Connection {
   private final World world;
   private final JsonWriter writer = new JsonWriter();
   private final String id;
-  private final int process;
+  private int process;
   private final String node;
   private final Supplier<Challenge> nodeChallenge;
   private final Duration timeout;
@@ -58,6 +58,11 @@ public final class ClientConnection implements Connection {
     this.nodeChallenge = nodeChallenge;
     this.timeout = timeout;
     world.network().connect(id, this::receive);
+  }
+
+  /** Passes this client on to the next process of its thread, with its name and its message IDs. */
+  public void continueAs(int nextProcess) {
+    process = nextProcess;
   }
 
   /** Stops receiving. Later messages to this client are dropped, without penalty for the node. */
