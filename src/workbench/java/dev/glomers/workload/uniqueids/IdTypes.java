@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class IdTypes {
   private final List<@Nullable Object> ids = new ArrayList<>();
 
-  /** Two values cannot be compared. The message says what they are. */
+  /** Two values cannot be compared. The message says why, and follows the word "IDs". */
   private static final class IncomparableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    IncomparableException(String values) {
-      super(values);
+    IncomparableException(String reason) {
+      super(reason);
     }
   }
 
@@ -48,7 +48,7 @@ final class IdTypes {
       }
       return MaelstromVerdict.NO_OBJECTION;
     } catch (IncomparableException e) {
-      return MaelstromVerdict.objection("IDs have " + e.getMessage() + ", which it cannot sort");
+      return MaelstromVerdict.objection("IDs " + e.getMessage() + ", because it sorts the IDs");
     }
   }
 
@@ -70,6 +70,6 @@ final class IdTypes {
       return order;
     }
     boolean hasObject = first instanceof Map || second instanceof Map;
-    throw new IncomparableException(hasObject ? "JSON objects" : "different JSON types");
+    throw new IncomparableException(hasObject ? "contain JSON objects" : "differ in type");
   }
 }
