@@ -10,7 +10,9 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Exposures;
+import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
@@ -226,5 +228,33 @@ class HintsTest {
             bug.test(),
             (test, seed) -> Explainer.explain(bug.simulation(test), seed, bug.limits()))
         .orElseThrow();
+  }
+
+  /** Explains a node that replies after 6.1 s, and that is paused from 0.5 s until a given time. */
+  private static Explanation explainLateReply(String resumeSeconds) {
+    Bug bug =
+        new ScriptedBug(
+            "echo",
+            1,
+            request ->
+                request.after(6100, () -> request.acknowledge(",'echo':" + request.field("echo"))));
+    List<Intervention> pause =
+        List.of(
+            Intervention.parse("0.5 pause n0"), Intervention.parse(resumeSeconds + " resume n0"));
+    Simulation simulation = bug.simulation(bug.test().but().timeLimit(8).build()).with(pause);
+    return Explainer.explain(simulation, 1, bug.limits()).orElseThrow();
+  }
+
+  @Test
+  void replyThatAPauseDelayedBlamesNoHandler() {
+    Explanation explanation = explainLateReply("6");
+
+    assertThat(explanation.hint()).startsWith("The test paused this node");
+    assertThat(explanation.facts()).isEmpty();
+  }
+
+  @Test
+  void shortPauseDoesNotExcuseASlowHandler() {
+    assertThat(explainLateReply("1").hint()).contains("reply first");
   }
 }

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 
 /**
  * Chooses the one hint of an explanation. A hint says what usually helps; the run does not prove
- * it. A blocked thread supplies the hint first, then a missing handler, then a violation of the
- * protocol, then a fact, and last the kind of the anomaly. Many explanations have no hint, which is
- * better than a hint about another bug.
+ * it. A pause supplies the hint first, then a blocked thread, then a missing handler, then a
+ * violation of the protocol, then a fact, and last the kind of the anomaly. Many explanations have
+ * no hint, which is better than a hint about another bug.
  *
  * <p>A hint uses the terms of a language only if the run shows that the node is written in it.
  */
@@ -26,6 +26,9 @@ final class Hints {
       "Send fewer messages of the most frequent type: batch values, send the batches less often,"
           + " or use fewer paths.";
   static final String TOO_SLOW = "Use fewer hops, or wait less before each hop.";
+  private static final String AFTER_PAUSE =
+      "The test paused this node while the client waited. To survive a pause, a node must notice"
+          + " the gap in time, and then withhold the replies whose clients may have timed out.";
 
   /**
    * The facts that say that a message was never sent, for which a blocked thread can be the reason.
@@ -38,6 +41,9 @@ final class Hints {
   /** Returns the hint, or an empty text if there is none. */
   static String choose(
       Focus focus, ValuePath path, AnomalyKind kind, List<Fact> facts, Waits waits) {
+    if (focus.isReplyDelayedByPause()) {
+      return AFTER_PAUSE;
+    }
     List<Fact.Kind> factKinds = facts.stream().map(Fact::kind).toList();
     return forWaits(focus, factKinds, waits)
         .or(() -> forMissingHandler(focus))

@@ -11,8 +11,14 @@ import java.util.stream.Stream;
 public final class Facts {
   private Facts() {}
 
-  /** Returns all facts that hold, in the order of their {@linkplain Fact.Kind kinds}. */
+  /**
+   * Returns all facts that hold, in the order of their {@linkplain Fact.Kind kinds}. No fact about
+   * the nodes concerns a failure that the test's own pause explains.
+   */
   public static List<Fact> findAll(Focus focus, ValuePath path, List<StoreCall> storeCalls) {
+    if (focus.isReplyDelayedByPause()) {
+      return List.of();
+    }
     return Stream.of(
             new ReplyFacts(focus).findAll(),
             new StoreFacts(focus, path, storeCalls).findAll(),

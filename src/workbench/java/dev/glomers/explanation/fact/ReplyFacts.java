@@ -8,6 +8,7 @@ import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -171,7 +172,10 @@ final class ReplyFacts {
                     .withContext(error.exchange()));
   }
 
-  /** Finds the earliest request after which a node never again replied to a request of its type. */
+  /**
+   * Finds the earliest request after which a node never again replied to a request of its type. The
+   * requests to a killed or paused node do not count.
+   */
   private Optional<Fact> findUnansweredCalls() {
     Map<String, List<Call>> sinceLastReply = new LinkedHashMap<>();
     for (Call call : focus.run().calls()) {
@@ -180,7 +184,8 @@ final class ReplyFacts {
               call.node() + " " + call.type(), unused -> new ArrayList<>());
       if (call.reply().isPresent()) {
         unanswered.clear();
-      } else if (call.request().hasArrived()) {
+      } else if (call.request().hasArrived()
+          && call.request().operation().filter(Operation::wasNodeDown).isEmpty()) {
         unanswered.add(call);
       }
     }

@@ -206,9 +206,23 @@ public final class Focus {
     return failingCall;
   }
 
-  /** Returns whether the failing call got no reply, or got it too late. */
+  /** Returns whether the failing call got no reply in time, and no pause explains that. */
   public boolean isReplyMissing() {
-    return failingCall.filter(call -> call.reply().isEmpty() || call.timedOut()).isPresent();
+    return failingCall.filter(call -> call.reply().isEmpty() || call.timedOut()).isPresent()
+        && !isReplyDelayedByPause();
+  }
+
+  /**
+   * Returns whether the anomaly is about a call that timed out, and the test paused the call's node
+   * for longer than the reply was overdue. Without the pause, the reply may have been in time.
+   */
+  public boolean isReplyDelayedByPause() {
+    if (gravity.isAboutData() || failingCall.filter(Call::timedOut).isEmpty()) {
+      return false;
+    }
+    Call call = failingCall.get();
+    long overdueNanos = endNanos() - call.endNanos();
+    return run.pausedNanos(call.node(), call.request().sentNanos(), endNanos()) > overdueNanos;
   }
 
   /** Returns the node that broke the protocol, if the anomaly is such a violation. */

@@ -132,6 +132,21 @@ public final class RecordedRun {
     return firstCausesById.get((int) message.id());
   }
 
+  /** Returns for how long the test kept a node paused between two points in time. */
+  public long pausedNanos(String node, long fromNanos, long toNanos) {
+    long pausedNanos = 0;
+    boolean isPaused = false;
+    for (Transcript.Transition transition : transcript.transitions()) {
+      if (transition.node().equals(node) && isPaused != transition.name().equals("paused")) {
+        // A pause adds all the time that remains, and its end takes the rest off again.
+        long remainingNanos = Math.max(0, toNanos - Math.max(fromNanos, transition.timeNanos()));
+        isPaused = !isPaused;
+        pausedNanos += isPaused ? remainingNanos : -remainingNanos;
+      }
+    }
+    return pausedNanos;
+  }
+
   /** Returns whether the nodes have reported which of their code sent their messages. */
   public boolean hasOrigins() {
     return messages().stream().anyMatch(message -> message(message.origin().causeId()).isPresent());
