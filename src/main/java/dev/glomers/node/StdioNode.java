@@ -1,5 +1,6 @@
 package dev.glomers.node;
 
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
@@ -26,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 public final class StdioNode {
-  /** The longest input line that the node accepts: 64 MiB. */
-  private static final int MAX_LINE_BYTES = 64 * 1024 * 1024;
-
   /** The inbox is static because reading stdin begins before Quarkus creates this bean. */
   private static @Nullable Inbox inbox;
 
@@ -72,7 +70,7 @@ public final class StdioNode {
     output = out;
     // Stdout must carry only messages, so anything that other code prints or logs goes to stderr.
     System.setOut(System.err);
-    LineReader reader = new LineReader(in, MAX_LINE_BYTES);
+    LineReader reader = new LineReader(in, Codec.MAX_LINE_BYTES);
     Inbox newInbox =
         new Inbox(reader, System.err::println, System::nanoTime, StdioNode::processStartNanos);
     inbox = newInbox;

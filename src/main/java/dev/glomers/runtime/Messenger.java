@@ -157,8 +157,12 @@ public final class Messenger implements MessageBus {
     requestAges.recordLatencyBound(scheduler.now());
   }
 
-  /** Encodes one message and passes it to the transport. */
-  void transmit(
+  /**
+   * Encodes one message and passes it to the transport.
+   *
+   * @return false if nothing was sent, because the message is a reply that is too long to be read
+   */
+  boolean transmit(
       String src,
       String dest,
       @Nullable Long msgId,
@@ -169,8 +173,12 @@ public final class Messenger implements MessageBus {
     JsonWriter buffer = spare != null ? spare : new JsonWriter();
     buffer.clear();
     Codec.encode(buffer, src, dest, msgId, inReplyTo, body);
+    if (buffer.length() - 1 > Codec.MAX_LINE_BYTES && inReplyTo != null) {
+      return false;
+    }
     transport.send(dest, buffer.bytes(), buffer.length(), deadline);
     spareBuffer.lazySet(buffer);
+    return true;
   }
 
   Scheduler scheduler() {

@@ -3,6 +3,7 @@ package dev.glomers.runtime;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.HandlerRegistry.Handler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -354,7 +355,14 @@ public final class Node {
           exception == null ? body : exception,
           handler == null ? null : handler.registration());
     }
-    messenger.transmit(self, sender, null, message.msgId(), body, deadline);
+    if (!messenger.transmit(self, sender, null, message.msgId(), body, deadline)) {
+      // The request has been carried out, so the error code must be an indefinite one.
+      String text =
+          "the reply is longer than the limit of " + (Codec.MAX_LINE_BYTES >> 20) + " MiB";
+      ErrorBody error = new ErrorBody(ErrorCode.CRASH.code(), text);
+      messenger.transmit(self, sender, null, message.msgId(), error, deadline);
+      log(text + ": " + message.excerpt());
+    }
   }
 
   /**

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.EchoProtocol.Echo;
 import dev.glomers.runtime.EchoProtocol.EchoOk;
 import dev.glomers.runtime.EchoProtocol.Gossip;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a node turns the results and exceptions of request handlers into replies. */
@@ -175,5 +177,18 @@ class NodeRequestTest {
         .singleElement()
         .asString()
         .contains("two handlers for the message type echo");
+  }
+
+  @Test
+  @Tag("long")
+  void replyThatNoNodeCouldReadBecomesAnIndefiniteError() {
+    Json huge = Json.of("x".repeat(Codec.MAX_LINE_BYTES));
+    node.start(echoHandledBy(echo -> isFirstRequest(echo) ? new EchoOk(huge) : reply(echo)));
+    node.receive("c1", echoRequest(1));
+    node.receive("c1", echoRequest(2));
+    assertThat(node.drainSent())
+        .containsExactly(
+            errorReply(1, 13, "the reply is longer than the limit of 64 MiB"), echoReply(2));
+    assertThat(node.drainLog()).singleElement().asString().contains("64 MiB");
   }
 }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Codec {
+  /** The length of the longest message that a node or the tester reads, without its line break. */
+  public static final int MAX_LINE_BYTES = 64 << 20;
+
   // The fixed text between the values of an encoded line.
   private static final byte[] BEFORE_SRC = "{\"src\":".getBytes(UTF_8);
   private static final byte[] BEFORE_DEST = ",\"dest\":".getBytes(UTF_8);
