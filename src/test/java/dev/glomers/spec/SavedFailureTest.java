@@ -162,4 +162,20 @@ class SavedFailureTest {
         .isEqualTo(home.resolve("copy"));
     assertThat(SavedFailure.read(alone).toSpec(null).program()).isEqualTo(program);
   }
+
+  @Test
+  void limitsOfJacksonAreToldInOurOwnWords() {
+    assertThatThrownBy(() -> read("[".repeat(2000)))
+        .hasMessageEndingWith(": the JSON is nested more than 1000 levels deep");
+    assertThatThrownBy(() -> read("{\"seed\":" + "1".repeat(2000) + "}"))
+        .hasMessageEndingWith(": a number has more than 1000 digits");
+    assertThatThrownBy(() -> read("{\"" + "x".repeat(60_000) + "\":1}"))
+        .hasMessageEndingWith(": the name of a field has more than 50000 characters");
+  }
+
+  @Test
+  void errorDoesNotAdviseToEnableAFeatureOfJackson() {
+    assertThatThrownBy(() -> read("{\"seed\":NaN}")).hasMessageEndingWith("'NaN'");
+    assertThatThrownBy(() -> read("// a note")).hasMessageEndingWith("comment?");
+  }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.glomers.protocol.text.JsonLimits;
 import dev.glomers.support.error.UserError;
 import java.util.List;
 
@@ -59,6 +60,12 @@ public final class StoredJson {
     boolean truncated =
         failure instanceof JsonEOFException
             || failure.getOriginalMessage().contains("end-of-input");
-    return truncated ? "the JSON is truncated" : failure.getOriginalMessage();
+    return JsonLimits.describe(failure.getOriginalMessage())
+        .orElse(truncated ? "the JSON is truncated" : withoutAdvice(failure.getOriginalMessage()));
+  }
+
+  /** Removes Jackson's advice to enable one of its features, such as comments. */
+  private static String withoutAdvice(String message) {
+    return message.split(": enable `| \\(not recognized as one", 2)[0];
   }
 }

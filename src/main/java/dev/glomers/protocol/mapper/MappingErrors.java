@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import dev.glomers.protocol.text.JsonLimits;
 import dev.glomers.protocol.text.JsonTypeException;
 import dev.glomers.protocol.text.JsonTypeException.Problem;
 import java.lang.reflect.Type;
@@ -79,6 +80,7 @@ final class MappingErrors {
 
   /** Returns Jackson's message without the location and without its advice about features. */
   static String reasonOf(JsonProcessingException failure) {
-    return failure.getOriginalMessage().split("\n| \\(to avoid exception", 2)[0];
+    String message = failure.getOriginalMessage();
+    return JsonLimits.describe(message).orElse(message.split("\n| \\(to avoid exception", 2)[0]);
   }
 }
