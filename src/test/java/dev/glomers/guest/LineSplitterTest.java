@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LineSplitterTest {
-  private final LineSplitter splitter = new LineSplitter();
+  private final LineSplitter splitter = new LineSplitter(5);
   private final List<String> lines = new ArrayList<>();
 
   private void keep(LineSplitter.Line line) {
@@ -30,5 +30,11 @@ class LineSplitterTest {
     assertThat(splitter.unterminatedLine()).isEqualTo("rest");
     splitter.finish(this::keep);
     assertThat(lines).containsExactly("a", "b", "rest");
+  }
+
+  @Test
+  void onlyTheBeginningOfALongLineIsKept() {
+    splitter.add("0123456789\nab\n".getBytes(UTF_8), 14, this::keep);
+    assertThat(lines).containsExactly("012345", "ab");
   }
 }

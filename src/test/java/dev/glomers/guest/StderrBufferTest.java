@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StderrBufferTest {
   @Test
@@ -79,5 +80,17 @@ class StderrBufferTest {
         .lines()
         .forEach(stderr::add);
     assertThat(stderr.linesOfPanic()).containsExactly(new SourceLine("/home/me/node/main.go", 12));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Exception in thread \"main\" "})
+  void exitShowsTheInnermostCauseOfAJavaException(String prefix) {
+    StderrBuffer stderr = new StderrBuffer(new GoExecutable());
+    String wrapper = "java.lang.RuntimeException: failed\n\tat example.Node.run(Node.java:10)\n";
+    String innermost = "java.lang.ArithmeticException\n\tat example.Ledger.share(Ledger.java:42)";
+
+    (prefix + (wrapper + "Caused by: ").repeat(5) + innermost).lines().forEach(stderr::add);
+
+    assertThat(stderr.explainExit().context()).endsWith("at example.Ledger.share(Ledger.java:42)");
   }
 }

@@ -198,7 +198,7 @@ class StderrErrorsTest {
   }
 
   @Test
-  void reportShowsTheFirstTwoCausesThatHaveAFrameOfTheProgram() {
+  void reportShowsTheOutermostAndTheInnermostCauseThatHasAFrameOfTheProgram() {
     String causes =
         """
         Caused by: java.io.IOException: first
@@ -212,7 +212,17 @@ class StderrErrorsTest {
     assertThat(framesIn(FULL_WRAPPER + CAUSE_IN_JACKSON + causes))
         .filteredOn(line -> line.startsWith("Caused by: "))
         .containsExactly(
-            "Caused by: java.io.IOException: first", "Caused by: java.io.IOException: second");
+            "Caused by: java.io.IOException: first", "Caused by: java.io.IOException: third");
+  }
+
+  @Test
+  void causesInALibraryDoNotDisplaceTheCauseWithTheFaultyLine() {
+    String cause = "Caused by: java.io.IOException\n\tat glomers.Echo.load(Echo.java:21)\n";
+    String causes = CAUSE_IN_JACKSON + cause + CAUSE_IN_JACKSON.repeat(1000);
+
+    assertThat(framesIn("java.lang.RuntimeException\n" + causes))
+        .contains("at glomers.Echo.load(Echo.java:21)")
+        .hasSizeLessThan(10);
   }
 
   @Test

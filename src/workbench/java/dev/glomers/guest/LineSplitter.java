@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 /** Splits the output of a program into lines, however the program has divided it into writes. */
 public final class LineSplitter {
-  /** The longest line that we read from a node, in bytes and without its newline. */
-  static final int MAX_LINE_BYTES = 64 << 20;
+  /** The longest line that we read from a node's stderr, in bytes and without its newline. */
+  public static final int MAX_LOG_LINE_BYTES = 1 << 20;
 
   /**
    * A line without its newline.
@@ -20,6 +20,12 @@ public final class LineSplitter {
 
   /** The bytes since the last newline. At most one byte beyond the limit of a line is kept. */
   private final ByteArrayOutputStream currentLine = new ByteArrayOutputStream();
+
+  private final int maxLineBytes;
+
+  public LineSplitter(int maxLineBytes) {
+    this.maxLineBytes = maxLineBytes;
+  }
 
   /** Passes on each line that the first {@code count} bytes complete. */
   public void add(byte[] bytes, int count, Consumer<Line> lines) {
@@ -55,12 +61,12 @@ public final class LineSplitter {
   }
 
   private void append(byte[] bytes, int from, int to) {
-    int room = MAX_LINE_BYTES + 1 - currentLine.size();
+    int room = maxLineBytes + 1 - currentLine.size();
     currentLine.write(bytes, from, Math.min(to - from, room));
   }
 
   private void endLine(Consumer<Line> lines) {
-    boolean isTruncated = currentLine.size() > MAX_LINE_BYTES;
+    boolean isTruncated = currentLine.size() > maxLineBytes;
     Line line = new Line(currentLine.toString(StandardCharsets.UTF_8), isTruncated);
     currentLine.reset();
     lines.accept(line);

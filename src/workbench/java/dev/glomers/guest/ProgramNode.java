@@ -24,7 +24,12 @@ public abstract class ProgramNode extends ServerNode {
   /** How long the frames of a stack trace may take to follow the error that they belong to. */
   private static final Duration STACK_TRACE_DELAY = Duration.ofMillis(100);
 
+  /** The number of errors on stderr that all nodes of a run add to the trace together. */
+  private static final int MAX_ERRORS_OF_RUN = 5000;
+
   private final Duration initTimeout;
+
+  private long errorCount;
 
   private int startCount;
 
@@ -188,6 +193,9 @@ public abstract class ProgramNode extends ServerNode {
 
   /** Adds an exception or a panic on stderr to the trace, once its stack trace has followed. */
   protected final void traceError(StderrErrors.Report error) {
+    if (++errorCount * world.nodeIds().size() > MAX_ERRORS_OF_RUN) {
+      return;
+    }
     long timeNanos = world.nowNanos();
     world.clock.after(
         STACK_TRACE_DELAY.toNanos(),

@@ -68,10 +68,10 @@ public final class StderrBuffer {
       String call = Quotes.abbreviate(frame.function() + " at " + frame.line());
       calls.add((calls.isEmpty() ? "in " : "called by ") + call);
     }
-    return new StderrExcerpt(
-        String.join(" ", slice(0, headlineLength)),
-        true,
-        calls.isEmpty() ? slice(headlineLength, lines.size()) : calls);
+    List<String> trace =
+        StderrErrors.framesWithCauses(lines.get(0), stackTrace.toString().lines().toList())
+            .orElse(calls.isEmpty() ? slice(headlineLength, lines.size()) : calls);
+    return new StderrExcerpt(String.join(" ", slice(0, headlineLength)), true, trace);
   }
 
   private StderrExcerpt explainLastLines() {
@@ -81,6 +81,7 @@ public final class StderrBuffer {
         // Python prints the stack trace before the error, the other languages after it.
         List<String> trace =
             i == last ? slice(i - MAX_SHOWN_LINES, i) : slice(i + 1, i + MAX_SHOWN_LINES);
+        trace = StderrErrors.framesWithCauses(lines.get(i), slice(i + 1, last + 1)).orElse(trace);
         return new StderrExcerpt(lines.get(i), true, trace);
       }
     }

@@ -38,9 +38,10 @@ public final class StderrErrors {
 
     /**
      * The causes of a Java exception. Each has its own limit of frames, because either an exception
-     * or its cause may hold the program's faulty line.
+     * or its cause may hold the program's faulty line. The list holds only the latest cause, and
+     * the earlier causes that are worth showing.
      */
-    private final List<Report> causes = new ArrayList<>();
+    private List<Report> causes = new ArrayList<>();
 
     /**
      * While library frames arrive in a row, this field holds the latest of them, and {@link
@@ -57,38 +58,45 @@ public final class StderrErrors {
       return headline;
     }
 
-    /**
-     * Returns the error's own frames, followed by its first causes with their frames. If the
-     * error's own frames have reached their limit, the result omits each cause that lies wholly in
-     * the JDK and Jackson, because such a cause usually just repeats the headline.
-     */
+    /** Returns the error's own frames, followed by some of its causes with their frames. */
     synchronized List<String> frames() {
-      List<Report> shownCauses =
-          causes.stream()
-              .filter(cause -> !isFull() || cause.hasFrameOutsideLibraries())
-              .limit(MAX_CAUSES)
-              .toList();
       List<String> lines = new ArrayList<>(frames);
-      for (Report cause : shownCauses) {
+      for (Report cause : causesWorthShowing()) {
         lines.add(cause.headline);
         lines.addAll(cause.frames);
       }
       return List.copyOf(lines);
     }
 
+    /**
+     * Returns the outermost and the innermost cause. A cause that lies wholly in the JDK and
+     * Jackson usually just repeats the headline. It therefore gives way to any other cause, and is
+     * omitted if the error's own frames have reached their limit.
+     */
+    private List<Report> causesWorthShowing() {
+      List<Report> shown = new ArrayList<>(causes);
+      shown.removeIf(cause -> isFull() && cause.liesInLibraries());
+      if (shown.size() > MAX_CAUSES) {
+        shown.remove(
+            shown.stream().filter(Report::liesInLibraries).findFirst().orElse(shown.get(1)));
+      }
+      return shown;
+    }
+
     private boolean isFull() {
       return frames.size() >= MAX_FRAME_LINES;
     }
 
-    private boolean hasFrameOutsideLibraries() {
+    private boolean liesInLibraries() {
       return frames.stream()
           .filter(line -> line.startsWith("at ") && !line.startsWith(JACKSON_POSITION))
-          .anyMatch(frame -> !LIBRARY_FRAME.matcher(frame).lookingAt());
+          .allMatch(frame -> LIBRARY_FRAME.matcher(frame).lookingAt());
     }
 
     /** Adds the next line of the stack trace, which belongs to the latest cause if there is one. */
     private synchronized void addLine(String line, boolean startsCause) {
       if (startsCause) {
+        causes = causesWorthShowing();
         causes.add(new Report(line, List.of()));
       } else if (causes.isEmpty()) {
         addFrame(line);
@@ -127,6 +135,14 @@ public final class StderrErrors {
 
   /** The error to which indented lines and Java's causes belong, until some other line comes. */
   private @Nullable Report current;
+
+  /** Returns the frames and the causes of an exception, unless its stack trace has no cause. */
+  static Optional<List<String>> framesWithCauses(String headline, List<String> laterLines) {
+    StderrErrors errors = new StderrErrors();
+    Optional<Report> exception = errors.accept(headline);
+    laterLines.forEach(errors::accept);
+    return exception.filter(report -> !report.causes.isEmpty()).map(Report::frames);
+  }
 
   /** Takes the next line of stderr, and returns an error if this line names one. */
   public Optional<Report> accept(String line) {

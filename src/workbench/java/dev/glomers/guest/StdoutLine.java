@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.glomers.protocol.text.JsonLimits;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.simulation.evidence.LineDefect;
 import dev.glomers.simulation.evidence.LineDefect.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,7 @@ public record StdoutLine(
 
   private static final LineDefect TOO_LONG =
       new LineDefect(
-          Kind.TOO_LONG,
-          "longer than our limit of " + (LineSplitter.MAX_LINE_BYTES >> 20) + " MiB");
+          Kind.TOO_LONG, "longer than our limit of " + (Codec.MAX_LINE_BYTES >> 20) + " MiB");
 
   public static StdoutLine of(LineSplitter.Line line) {
     return line.isTruncated() ? defective(line.text(), TOO_LONG) : parse(line.text());
@@ -57,11 +58,9 @@ public record StdoutLine(
   }
 
   private static LineDefect syntaxDefect(String text, JsonProcessingException e) {
-    if (e instanceof StreamConstraintsException) {
-      // Such as "Document nesting depth (1001) exceeds the maximum allowed (1000, from `...`)"
-      return new LineDefect(
-          Kind.TOO_COMPLEX,
-          "it is beyond our limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
+    Optional<String> limit = JsonLimits.describe(e.getOriginalMessage());
+    if (limit.isPresent()) {
+      return new LineDefect(Kind.TOO_COMPLEX, "it is beyond our limit: " + limit.get());
     } else if (text.startsWith("\ufeff")) {
       return new LineDefect(Kind.BYTE_ORDER_MARK, "it begins with a byte-order mark");
     } else if (!text.stripLeading().startsWith("{") || e.getLocation() == null) {

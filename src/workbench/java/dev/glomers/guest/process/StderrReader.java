@@ -40,7 +40,7 @@ final class StderrReader {
 
   /** Blocks until the pipe closes. Both consumers are called on the calling thread. */
   void readFrom(InputStream pipe, Consumer<String> log, Consumer<StderrErrors.Report> onError) {
-    new LineSplitter()
+    new LineSplitter(LineSplitter.MAX_LOG_LINE_BYTES)
         .readToEnd(
             pipe,
             line -> {

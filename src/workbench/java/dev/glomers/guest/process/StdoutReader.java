@@ -2,6 +2,7 @@ package dev.glomers.guest.process;
 
 import dev.glomers.guest.LineSplitter;
 import dev.glomers.guest.StdoutLine;
+import dev.glomers.protocol.wire.Codec;
 import java.io.InputStream;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -21,7 +22,7 @@ final class StdoutReader {
    */
   private final Semaphore backlogPermits = new Semaphore(PERMITS);
 
-  private final LineSplitter splitter = new LineSplitter();
+  private final LineSplitter splitter = new LineSplitter(Codec.MAX_LINE_BYTES);
   private volatile boolean isClosed;
 
   /** Blocks until the pipe closes. */

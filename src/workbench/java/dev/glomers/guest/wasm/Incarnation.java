@@ -3,6 +3,7 @@ package dev.glomers.guest.wasm;
 import dev.glomers.guest.LineSplitter;
 import dev.glomers.guest.StderrBuffer;
 import dev.glomers.guest.StderrErrors;
+import dev.glomers.protocol.wire.Codec;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -10,8 +11,8 @@ import java.util.Queue;
 /** The state of a {@link WasmNode} that a kill discards: mostly its guest's three streams. */
 final class Incarnation {
   final long startNanos;
-  final LineSplitter stdout = new LineSplitter();
-  final LineSplitter stderr = new LineSplitter();
+  final LineSplitter stdout = new LineSplitter(Codec.MAX_LINE_BYTES);
+  final LineSplitter stderr = new LineSplitter(LineSplitter.MAX_LOG_LINE_BYTES);
   final StderrErrors errors = new StderrErrors();
   final StderrBuffer stderrBuffer;
   final Observations observations;
