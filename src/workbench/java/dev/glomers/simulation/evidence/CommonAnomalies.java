@@ -206,13 +206,14 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("storm", BROKEN_PROTOCOL, AT_THE_END)
           .meaning(
-              "Simulated nodes pass messages on without end, and their traffic grows without bound. Outside `glomers check`, this kind also covers a `busy-loop` that stops the virtual clock.")
+              "Simulated nodes pass messages on or start timers without end, and their work grows without bound. Outside `glomers check`, this kind also covers a `busy-loop` that stops the virtual clock.")
           .basis(
               new Requirement(
                   Source.maelstromCode("net.clj").byInference(),
-                  "Do not pass messages on without end, because such traffic grows until requests time out. Maelstrom may pass such a node if its test ends before that."))
+                  "Do not pass messages on or start timers without end, because such work grows until requests time out. Maelstrom may pass such a node if its test ends before that."))
           .checkedByMaelstrom("through the timeouts, but it may pass traffic that grows slowly")
-          .hint("Pass a value or a request on only if this node has not done so before.")
+          .hint(
+              "Pass a value or a request on only if this node has not done so before, and start a repeating timer only once.")
           .declare();
 
   public static final AnomalyKind BUSY_LOOP =

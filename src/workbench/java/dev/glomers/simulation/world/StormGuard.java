@@ -4,6 +4,7 @@ import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
 import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
@@ -27,6 +28,9 @@ public final class StormGuard {
 
   /** Each node gets {@code init}, and may get a request such as {@code topology}. */
   private static final long SET_UP_REQUESTS_PER_NODE = 2;
+
+  private static final String PILE_UP = "over a million messages or timers have piled up";
+  private static final String TIMER_OF = "a timer of ";
 
   private final Clock clock;
   private final Network network;
@@ -54,6 +58,12 @@ public final class StormGuard {
     maxPerSecond = limit;
   }
 
+  /** Returns whether an anomaly is a storm in which timers were filling the memory. */
+  public static boolean isPileUpByTimers(Anomaly anomaly) {
+    String description = anomaly.evidence().description();
+    return description.startsWith(PILE_UP) && description.contains(TIMER_OF);
+  }
+
   /** Checks the traffic before a delivery, when no node's code can catch the {@link Violation}. */
   void beforeDelivery(Packet packet) {
     if (Packet.isClient(packet.src())) {
@@ -78,7 +88,7 @@ public final class StormGuard {
       throw endlessStorm("the nodes handled over a million events in one instant", node, event);
     }
     if (Math.max(network.inFlightCount(), clock.scheduledCount()) > burstLimit()) {
-      throw endlessStorm("over a million messages or timers have piled up", node, event);
+      throw endlessStorm(PILE_UP, node, event);
     }
   }
 
@@ -115,7 +125,7 @@ public final class StormGuard {
         lastEvent instanceof MessageReceived received
             ? "the message \"%s\" from %s to %s"
                 .formatted(received.packet().message().type(), received.packet().src(), node)
-            : "a timer of " + node;
+            : TIMER_OF + node;
     return storm(
         "%s\n    The last event was %s. Look for code that forwards, retries or schedules it without end."
             .formatted(summary, event));

@@ -49,6 +49,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the probe tells traffic that grows without bound from traffic that is only heavy. */
 class StormProbeTest {
+  record Tick() {}
+
   /** Relays each broadcast to all peers for some hops, and then also sends from a timer. */
   private record Relayer(MessageBus bus, Scheduler scheduler, int hops, int messagesPerTick)
       implements Challenge {
@@ -117,6 +119,21 @@ class StormProbeTest {
 
   @Test
   @Tag("long")
+  void timersThatOnlyFireOftenDoNotMultiply() {
+    Simulation simulation =
+        Simulation.of(
+            Parts.find().get("3b").tests().get(0),
+            node ->
+                (cluster, on) -> {
+                  node.scheduler().every(Duration.ofNanos(1000), () -> {});
+                  new Flooder(node.bus(), 4, 0, () -> {}).start(cluster, on);
+                });
+
+    assertThat(StormProbe.findMultiplyingTimers(simulation, 1)).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
   void timersBesideFiniteForwardingAreNoStorm() {
     assertThat(probeWithIdleTimers(/* hops= */ 4, 12).findUnboundedGrowth()).isEmpty();
   }
@@ -156,6 +173,33 @@ class StormProbeTest {
               CannotSimulateException.class,
               notice -> assertThat(notice.reason()).contains("forwarded", "further timers"));
     }
+  }
+
+  /** Starts another repeating timer whenever a timer fires. */
+  private static void multiply(Scheduler scheduler, Duration interval, Runnable task) {
+    task.run();
+    scheduler.every(interval, () -> multiply(scheduler, interval, task));
+  }
+
+  @Tag("long")
+  @ParameterizedTest(name = "every {0} ms, sending: {1}")
+  @CsvSource({"500, false", "100, true"})
+  void checkFailsTimersThatMultiply(int millis, boolean sends, @TempDir Path directory)
+      throws IOException {
+    FactoryNodes nodes =
+        new FactoryNodes(
+            node ->
+                (cluster, on) -> {
+                  new Flooder(node.bus(), 4, 0, () -> {}).start(cluster, on);
+                  on.message(Tick.class, (sender, tick) -> {});
+                  List<String> receivers = sends ? cluster.peers() : List.of();
+                  multiply(
+                      node.scheduler(),
+                      Duration.ofMillis(millis),
+                      () -> receivers.forEach(peer -> node.bus().send(peer, new Tick())));
+                });
+
+    assertThat(nodes.explainedAnomaly("3b", directory).kind()).isEqualTo("storm");
   }
 
   @ParameterizedTest(name = "part {0}, fan-out {1}")

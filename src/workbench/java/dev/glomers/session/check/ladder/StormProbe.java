@@ -12,6 +12,7 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.world.StormGuard;
 import dev.glomers.simulation.world.Violation;
 import java.util.Collections;
 import java.util.Comparator;
@@ -65,6 +66,12 @@ final class StormProbe {
 
   private static final int SHOWN_MESSAGES = 8;
 
+  /** Timers that double pile up to a million within far fewer events than this. */
+  private static final int MAX_EVENTS_UNTIL_PILE_UP = 5_000_000;
+
+  /** Timers that double only every ten seconds pile up to a million within this time. */
+  private static final double SECONDS_UNTIL_PILE_UP = 200;
+
   final OfficialTest test;
   final Transcript transcript = new Transcript();
   private final Simulation simulation;
@@ -110,15 +117,7 @@ final class StormProbe {
   }
 
   private StormProbe(Simulation stormy, long seed, int seconds) {
-    OfficialTest original = stormy.test();
-    test =
-        original
-            .but()
-            .latency(LATENCY_MILLIS)
-            .with(TestOption.JITTER, JITTER_MILLIS)
-            .rate(Math.min(RATE, original.rate()))
-            .timeLimit(seconds)
-            .build();
+    test = slowedDown(stormy.test(), seconds).build();
     simulation = stormy.testing(test).withDetailsOnlyAt(this::canAffordStackTracesAt);
     recorded = new RecordedRun(simulation.run(seed, Trace.all(transcript, guard)), transcript);
     causes = guessCauses(recorded.messages());
@@ -128,6 +127,39 @@ final class StormProbe {
       int depthOfCause = Optional.ofNullable(causes.get(message)).map(this::depthOf).orElse(0);
       depths[(int) message.id()] = message.isBetweenServers() ? depthOfCause + 1 : 0;
     }
+  }
+
+  private static OfficialTest.Builder slowedDown(OfficialTest original, int seconds) {
+    return original
+        .but()
+        .latency(LATENCY_MILLIS)
+        .with(TestOption.JITTER, JITTER_MILLIS)
+        .rate(Math.min(RATE, original.rate()))
+        .timeLimit(seconds);
+  }
+
+  /**
+   * Runs beans without a limit on the events in each second, and returns that run if their timers
+   * multiply until a million events are waiting. Timers that only fire often never pile up.
+   */
+  static Optional<Run> findMultiplyingTimers(Simulation stormy, long seed) {
+    Trace endAfterMaxEvents =
+        new Trace() {
+          private int events;
+
+          @Override
+          public void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {
+            if (++events > MAX_EVENTS_UNTIL_PILE_UP) {
+              throw new Violation(CommonAnomalies.STORM.toAnomaly(new Evidence.Text("a flood")));
+            }
+          }
+        };
+    OfficialTest patient =
+        slowedDown(stormy.test(), SHORT_SECONDS)
+            .with(TestOption.RECOVERY, SECONDS_UNTIL_PILE_UP)
+            .build();
+    return Optional.of(stormy.testing(patient).run(seed, endAfterMaxEvents))
+        .filter(run -> run.anomalies().stream().anyMatch(StormGuard::isPileUpByTimers));
   }
 
   /**

@@ -274,7 +274,9 @@ final class TrialRunner implements AutoCloseable {
         simulationOf(trial.test().but().latency(0).with(TestOption.HEAL, "none").build())
             .limitingEventsPerSecond(STORM_LIMIT_FOR_FIRST_SECOND)
             .run(trial.seed(), newPollingGuard());
-    if (!StormProbe.endedInStorm(firstSecond)) {
+    // The timers of beans count towards the limit too, but they are no sign of forwarding.
+    boolean hasFewMessages = firstSecond.serverMessages() < STORM_LIMIT_FOR_FIRST_SECOND / 10;
+    if (!StormProbe.endedInStorm(firstSecond) || (runsBeans() && hasFewMessages)) {
       return Optional.empty();
     }
     progress.showActivity("testing whether a flood of messages ends");
@@ -293,12 +295,21 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /**
-   * Decides a trial whose nodes have flooded each other. Traffic that grows without bound fails the
-   * trial. A bounded loop is a weakness, and this trial and all later ones then run with jitter.
+   * Decides a trial whose nodes have flooded each other. Traffic or timers that grow without bound
+   * fail the trial. A bounded loop is a weakness, and this trial and all later ones then run with
+   * jitter.
    *
    * @throws CannotSimulateException if the traffic is only too heavy for the simulator
    */
   private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
+    if (runsBeans()) {
+      Optional<Run> pileUp =
+          StormProbe.findMultiplyingTimers(simulationOf(trial.test()), trial.seed());
+      if (pileUp.isPresent()) {
+        return Outcome.of(
+            trial, newSweep(trial.test()), pileUp.get(), new Transcript(), Optional.empty());
+      }
+    }
     if (busyLoop.isEmpty()) {
       StormProbe probe = StormProbe.run(simulationOf(trial.test()), runsBeans(), trial.seed());
       Optional<Run> growth = probe.findUnboundedGrowth();
