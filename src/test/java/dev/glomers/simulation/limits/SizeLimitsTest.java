@@ -10,6 +10,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.support.error.UserError;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,5 +68,28 @@ class SizeLimitsTest {
     assertThatExceptionOfType(UserError.class)
         .isThrownBy(() -> SizeLimits.requireFeasible(test, MemoryEstimate.ofTester(test)))
         .withMessageContainingAll("days", "--time-limit");
+  }
+
+  @Test
+  void millionsOfFaultsAreRefused() {
+    OfficialTest test =
+        OfficialTest.of("echo").nemesis(List.of("kill")).nemesisInterval(0.00001).build();
+    assertThatExceptionOfType(UserError.class)
+        .isThrownBy(() -> SizeLimits.requireFeasible(test, MemoryEstimate.ofTester(test), GIGABYTE))
+        .withMessageContaining("raise --nemesis-interval");
+  }
+
+  @Test
+  void latencyOfWeeksGetsAWarning() {
+    Part part = Parts.find().get("3c");
+    OfficialTest test = officialTestWith(part, "latency", Integer.MAX_VALUE);
+    assertThat(SizeLimits.warning(part, test, MemoryEstimate.ofTester(test)).orElseThrow())
+        .contains("--latency");
+  }
+
+  @Test
+  void totalTopologyOfManyNodesNeedsMuchMemory() {
+    OfficialTest test = OfficialTest.of("broadcast").nodeCount(1000).topology("total").build();
+    assertThat(MemoryEstimate.ofTester(test).bytes()).isGreaterThan(GIGABYTE);
   }
 }

@@ -68,8 +68,15 @@ public final class MemoryEstimate {
     double clients = test.clients();
     // The init message of each node lists all nodes.
     add(NODES, nodes * nodes, 40);
+    if (workload.equals("broadcast") && test.topology().equals("total")) {
+      // The topology message of each node lists all nodes as the neighbors of every node.
+      add(NODES, nodes * nodes * nodes, 15);
+    }
     add(CLIENTS, clients, 1_500);
     add(OPERATIONS, operations, 400);
+    // Each fault is on for one interval and off for the next, and may affect every node.
+    double faults = test.nemesis().size() * (test.timeLimit() / (2 * test.nemesisInterval()));
+    add("--time-limit, raise --nemesis-interval", faults * nodes, 500);
     switch (workload) {
       // The history has each ID as JSON, and the checker indexes them all.
       case "unique-ids" -> add(OPERATIONS, operations, 350);

@@ -19,7 +19,8 @@ public final class SizeLimits {
   private static final double LARGE_NODE_SECONDS = 500_000;
   private static final double LARGE_BYTES = 500e6;
 
-  private static final String NODE_SECONDS_OPTIONS = "--node-count, --time-limit or --recovery";
+  private static final String NODE_SECONDS_OPTIONS =
+      "--node-count, --time-limit, --recovery or --latency";
 
   private SizeLimits() {}
 
@@ -61,7 +62,9 @@ public final class SizeLimits {
 
   /** Measures the simulated time. Even an idle node costs time, because its timers fire. */
   private static double nodeSeconds(OfficialTest test) {
-    return test.nodeCount() * ((double) test.timeLimit() + test.get(TestOption.RECOVERY));
+    // The recovery begins only once the messages in flight have arrived.
+    double drainSeconds = test.latency() / 1000.0;
+    return test.nodeCount() * (test.timeLimit() + drainSeconds + test.get(TestOption.RECOVERY));
   }
 
   private static String format(double bytes) {
