@@ -76,7 +76,11 @@ public final class MemoryEstimate {
     add(OPERATIONS, operations, 400);
     // Each fault is on for one interval and off for the next, and may affect every node.
     double faults = test.nemesis().size() * (test.timeLimit() / (2 * test.nemesisInterval()));
+    // The timers of a killed Java node keep its state in memory until they are due.
+    double recentKills =
+        test.nemesis().contains("kill") ? faults * Math.min(1, 60.0 / test.timeLimit()) : 0;
     add("--time-limit, raise --nemesis-interval", faults * nodes, 500);
+    add("--node-count, raise --nemesis-interval", recentKills * nodes, 1_500);
     switch (workload) {
       // The history has each ID as JSON, and the checker indexes them all.
       case "unique-ids" -> add(OPERATIONS, operations, 350);
