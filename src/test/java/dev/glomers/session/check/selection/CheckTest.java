@@ -381,6 +381,19 @@ class CheckTest {
     assertThat(machine.openBuilds).hasValue(0);
   }
 
+  @Test
+  void unchangedModuleIsTestedAgainIfItsShortTestFails() throws IOException {
+    machine = new FakeMachine(Files.createDirectory(root.resolve("project")));
+    machine.write(FILE, "1.go=echo");
+    machine.writeGoNode("echo", "solves:1 reads:../settings");
+    machine.check("");
+    assertThat(printed(machine.check(""))).contains("1-echo (passed) ");
+
+    machine.write("../settings", "BUG");
+
+    assertThat(printed(machine.check(""))).contains("1-echo FAILED");
+  }
+
   @ParameterizedTest
   @CsvSource({"--rerun, 14", "all, 14", "3c, 1"})
   void rerunAndNamedPartsUseNoEarlierResult(String argument, int testCount) throws IOException {

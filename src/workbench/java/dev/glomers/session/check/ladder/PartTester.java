@@ -1,19 +1,15 @@
 package dev.glomers.session.check.ladder;
 
-import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
-import dev.glomers.session.TestRunner;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
-import dev.glomers.simulation.Simulation;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /**
  * Tests built nodes, one part at a time. Several threads may call it at the same time. Each method
@@ -32,9 +28,7 @@ public interface PartTester {
     return this;
   }
 
-  /**
-   * Gives the real processes of some parts a {@link SmokeTest}, and returns the parts that fail.
-   */
+  /** Gives the nodes of some parts a {@link SmokeTest}, and returns the parts that fail. */
   default Set<Part> findBroken(Map<Part, NodesUnderTest> nodesByPart) throws IOException {
     return SmokeTest.findFailing(nodesByPart);
   }
@@ -45,20 +39,7 @@ public interface PartTester {
     try (Progress progress = Progress.start("looking for programs")) {
       progress.show("sending a request of each challenge");
       return WorkloadDetector.reactionsOf(
-          adjustment -> runnerOf(nodes, parts.get(0), adjustment), parts);
+          adjustment -> SmokeTest.runnerOf(nodes, parts.get(0), adjustment), parts);
     }
-  }
-
-  private static TestRunner runnerOf(
-      NodesUnderTest nodes, Part part, UnaryOperator<Simulation> adjustment) {
-    if (nodes instanceof NodesUnderTest.Simulated simulated) {
-      // A storm must end the probe before the simulator gives up, and real processes take over.
-      return (test, seed, trace) ->
-          adjustment
-              .apply(simulated.simulation(part, test))
-              .limitingEventsPerSecond(TrialRunner.STORM_LIMIT_FOR_MODULES)
-              .run(seed, trace);
-    }
-    return ((NodesUnderTest.Real) nodes).runner(adjustment, StderrFilter.NONE);
   }
 }

@@ -5,8 +5,10 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.TestPool;
+import dev.glomers.session.TestRunner;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.concurrent.Tasks;
@@ -21,8 +23,9 @@ import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
 /**
- * A test of about a second, which shows whether real processes that have passed a part still work.
- * It notices the changes that no hash of ours covers, such as a broken library or interpreter.
+ * A test of about a second, which shows whether nodes that have passed a part still work. It
+ * notices the changes that no hash of ours covers, such as a broken library or interpreter, or a
+ * new variable that a simulated node would be refused.
  */
 final class SmokeTest {
   private static final Duration MAIN_PHASE = Duration.ofMillis(200);
@@ -37,10 +40,8 @@ final class SmokeTest {
       Map<Part, Future<Boolean>> results = new HashMap<>();
       nodesByPart.forEach(
           (part, nodes) -> {
-            Ladder ladder = new Ladder(part);
-            OfficialTest test = ladder.smoke();
-            NodesUnderTest.Real processes = (NodesUnderTest.Real) nodes;
-            results.put(part, pool.submit(test, listener -> passes(processes, ladder, listener)));
+            OfficialTest test = new Ladder(part).smoke();
+            results.put(part, pool.submit(test, listener -> passes(nodes, part, listener)));
           });
       Set<Part> failing = new HashSet<>();
       for (Map.Entry<Part, Future<Boolean>> result : results.entrySet()) {
@@ -53,24 +54,24 @@ final class SmokeTest {
   }
 
   /** Correct nodes may need the official number of nodes, or the whole time to recover. */
-  private static boolean passes(NodesUnderTest.Real nodes, Ladder ladder, Trace listener)
+  private static boolean passes(NodesUnderTest nodes, Part part, Trace listener)
       throws IOException {
+    Ladder ladder = new Ladder(part);
     try {
       Run quick =
-          nodes
-              .runner(
+          runnerOf(
+                  nodes,
+                  part,
                   simulation ->
                       simulation
                           .limitingMainPhase(MAIN_PHASE)
                           .recovering(ShortRun.RECOVERY)
-                          .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS),
-                  StderrFilter.NONE)
+                          .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS))
               .run(ladder.smoke(), /* seed= */ 1, listener);
       Trial tiny = ladder.tiny();
       return breaksNoRule(quick)
           || breaksNoRule(
-              nodes
-                  .runner(UnaryOperator.identity(), StderrFilter.NONE)
+              runnerOf(nodes, part, UnaryOperator.identity())
                   .run(tiny.test(), tiny.seed(), listener));
     } catch (UserError noVerdict) {
       return false;
@@ -79,5 +80,19 @@ final class SmokeTest {
 
   private static boolean breaksNoRule(Run run) {
     return run.without(Anomaly::isWeakness).valid();
+  }
+
+  /** Returns a runner of short tests, for simulated nodes or real processes. */
+  static TestRunner runnerOf(
+      NodesUnderTest nodes, Part part, UnaryOperator<Simulation> adjustment) {
+    if (nodes instanceof NodesUnderTest.Simulated simulated) {
+      // A storm must end the test before the simulator gives up, and real processes take over.
+      return (test, seed, trace) ->
+          adjustment
+              .apply(simulated.simulation(part, test))
+              .limitingEventsPerSecond(TrialRunner.STORM_LIMIT_FOR_MODULES)
+              .run(seed, trace);
+    }
+    return ((NodesUnderTest.Real) nodes).runner(adjustment, StderrFilter.NONE);
   }
 }

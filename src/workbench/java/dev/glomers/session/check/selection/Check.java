@@ -324,7 +324,8 @@ public final class Check {
           }
           return ownTester.test(spec, part, nodes);
         };
-    return new PartJudge(part, program, assignment, ownPasses, request.reusesPasses(), tests);
+    return new PartJudge(
+        part, program, assignment, ownPasses, request.reusesPasses(), ownTester, tests);
   }
 
   /**

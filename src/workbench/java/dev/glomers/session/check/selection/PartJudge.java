@@ -3,10 +3,12 @@ package dev.glomers.session.check.selection;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.ladder.PartResult;
 import dev.glomers.session.check.ladder.PartResult.Passed;
+import dev.glomers.session.check.ladder.PartTester;
 import dev.glomers.session.check.selection.PartStatus.Origin;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,7 @@ record PartJudge(
     Assignment assignment,
     RememberedPasses passes,
     boolean reusesPass,
+    PartTester tester,
     PartJudge.Tests tests)
     implements BuildPipeline.Judge {
   interface Tests {
@@ -40,7 +43,7 @@ record PartJudge(
     Optional<String> change = Optional.empty();
     if (reusesPass && last.isPresent() && inputs.isPresent()) {
       InputHashes hashes = passes.hash(part, inputs.get());
-      if (passes.holds(part, program, hashes)) {
+      if (passes.holds(part, program, hashes) && !isBrokenModule(nodes)) {
         return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
       }
       // A program that needs real processes tries the simulator in every check, even unchanged.
@@ -54,6 +57,15 @@ record PartJudge(
             ? hashTestedVersion(inputs.get(), nodes)
             : Optional.empty();
     return new ResultOfBuild(result, Origin.THIS_CHECK, tested);
+  }
+
+  /**
+   * An unchanged module may ask for a variable or a file that has come or gone since its pass. Only
+   * a run shows what the module asks for.
+   */
+  private boolean isBrokenModule(NodesUnderTest nodes) throws IOException {
+    boolean isModule = program.program().isPresent() && nodes instanceof NodesUnderTest.Simulated;
+    return isModule && !tester.findBroken(Map.of(part, nodes)).isEmpty();
   }
 
   /** If a file was written during the tests, it is unknown which version they have tested. */

@@ -162,7 +162,7 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
     return sentences;
   }
 
-  /** A simulated module sees nothing but itself. */
+  /** A simulated module sees no variable or file of this machine. See also {@link PartJudge}. */
   @Override
   public Optional<Inputs> inputsOf(Part part, ProgramSettings settings, NodesUnderTest nodes)
       throws IOException {
