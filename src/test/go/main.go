@@ -24,7 +24,6 @@ var behaviors = map[string]func(*Node){
 	"counter":        atomicCounter,
 	"durable":        durableBroadcast,
 	"pid-ids":        idsFromProcessID,
-	"optional-tool":  beforeEcho(startProgram),
 	"busy-wait":      busyWait,
 	"polling-echo":   pollingEcho,
 
@@ -50,6 +49,7 @@ var behaviors = map[string]func(*Node){
 
 	// Nodes on which the simulator must not give a verdict
 	"ids-from-tool":  idsFromProgram,
+	"optional-tool":  beforeEcho(startProgram),
 	"spin-select":    beforeEcho(spinOnSelect),
 	"spin-gosched":   beforeEcho(spinOnGosched),
 	"spin-loop":      beforeEcho(spinInEmptyLoop),
@@ -75,6 +75,10 @@ var actions = map[string]func(){
 	"modification-time": readModificationTime,
 	"temporary-files":   useTemporaryFiles,
 	"signals":           awaitSignals,
+	"write-file":        func() { check(os.WriteFile(operand, nil, 0o644)) },
+	"write-in-home":     func() { check(os.WriteFile(os.Getenv("HOME")+"/"+operand, nil, 0o644)) },
+	"make-directories":  func() { check(os.MkdirAll(operand, 0o755)) },
+	"list-directory":    func() { must(os.ReadDir(operand)) },
 	"stdin-device":      readStdinDevice,
 
 	// Requests that cannot be granted
@@ -82,6 +86,7 @@ var actions = map[string]func(){
 	"time-zone":   loadTimeZone,
 	"link":        createLink,
 	"variable":    missVariable,
+	"environment": func() { os.Environ() },
 	"file":        missFile,
 	"create-file": createMissingFile,
 

@@ -99,14 +99,16 @@ class SimulateModuleTest extends ModuleFixture {
   @Test
   void failureAfterARefusedRequestGetsNoVerdict() throws IOException {
     assertThat(outputWithStatus(2, simulate("ids-from-tool", IDS + " --node-count 1")))
-        .contains("n0 tried to start a program", "duplicate", "glomers test")
+        .contains("n0 tried to start a program", "glomers test")
         .doesNotContain("invalid");
   }
 
   @Test
   @Tag("long")
-  void nodeThatCopesWithARefusedRequestIsValid() throws IOException {
-    assertThat(outputWithStatus(0, simulate("optional-tool", ECHO))).contains("1-echo valid");
+  void passAfterARefusedRequestGetsNoVerdict() throws IOException {
+    assertThat(outputWithStatus(2, simulate("optional-tool", ECHO)))
+        .contains("n0 tried to start a program")
+        .doesNotContain("valid");
   }
 
   @Test

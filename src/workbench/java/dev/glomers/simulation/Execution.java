@@ -214,8 +214,8 @@ final class Execution {
   Run runWithoutHistory() {
     try {
       Run run = runAndCheck();
+      servers.nodes().forEach(node -> node.requireFairRun(test.workload(), run.anomalies()));
       if (!run.valid()) {
-        servers.nodes().forEach(node -> node.requireFairRun(test.workload(), run.anomalies()));
         servers.requestThreadDumps();
       }
       return run;

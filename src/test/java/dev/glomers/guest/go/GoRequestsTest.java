@@ -16,8 +16,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +94,7 @@ class GoRequestsTest {
   @ParameterizedTest
   @CsvSource({
     "program, start a program",
+    "environment, list your environment variables",
     "time-zone, load a time zone",
     "link, make the system call path_symlink"
   })
@@ -102,17 +103,66 @@ class GoRequestsTest {
   }
 
   @Test
-  void missingVariableIsARefusalOnlyIfTheHostHasIt() throws IOException {
-    Set<String> provided =
-        Set.of("HOME", "PWD", "TMPDIR", "PATH", "USER", "LANG", "TERM", "GOMAXPROCS");
-    String variableOfHost =
-        System.getenv().keySet().stream()
-            .filter(name -> !provided.contains(name) && name.matches("(?!NODE_)[A-Z]\\w*"))
-            .findAny()
-            .orElseThrow();
-    assertThat(refusalOf(engine, "variable " + variableOfHost))
-        .contains("GLOMERS_PASS_ENV=" + variableOfHost);
-    assertThat(refusalOf(engine, "variable NEVER_SET_ANYWHERE")).isEmpty();
+  @Tag("long")
+  void missingVariableIsARefusalOnlyIfTheHostHasItAndItIsNotForLogging(@TempDir Path directory)
+      throws IOException {
+    List<String> incidental =
+        List.of("TZ", "GODEBUG", "GOMAXPROCS", "NO_COLOR", "RUST_LOG", "LC_CTYPE", "TERM", "LANG");
+    String variables = "FANOUT=3 " + String.join("=1 ", incidental) + "=1";
+    try (Engine inShell = startEngineWith(variables, directory)) {
+      assertThat(refusalOf(inShell, "variable FANOUT")).contains("GLOMERS_PASS_ENV=FANOUT");
+      assertThat(refusalOf(inShell, "variable NEVER_SET_ANYWHERE")).isEmpty();
+      for (String name : incidental) {
+        assertThat(perform(inShell, "variable " + name).refusal()).as(name).isEmpty();
+      }
+    }
+  }
+
+  /** Starts an engine through a script that sets some variables, given as in a shell. */
+  private static Engine startEngineWith(String variables, Path directory) throws IOException {
+    String text = "#!/bin/sh\n" + variables + " exec node \"$@\"\n";
+    Path script = Files.writeString(directory.resolve("node.sh"), text);
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    return GoNodes.module().startEngine(NodeJs.of(script.toString()), List.of("action"));
+  }
+
+  @Test
+  void listingOfADirectoryIsARefusalUnlessTheDirectoryIsTemporary() throws IOException {
+    assertThat(refusalOf(engine, "list-directory .")).isEmpty();
+    assertThat(refusalOf(engine, "list-directory /etc")).isEqualTo("use this machine's file /etc");
+  }
+
+  @Test
+  void fileCanBeCreatedOnlyInADirectoryThatExists(@TempDir Path directory) throws IOException {
+    assertThat(refusalOf(engine, "write-file " + directory.resolve("node.log"))).isEmpty();
+    assertThat(refusalOf(engine, "make-directories " + directory.resolve("a/b"))).isEmpty();
+    assertThat(directory).isEmptyDirectory();
+
+    Step.Result result = perform(engine, "write-file " + directory.resolve("logs/node.log"));
+    assertThat(new String(result.stderr(), UTF_8)).contains("No such file or directory");
+    assertThat(result.refusal()).isEmpty();
+  }
+
+  @Test
+  void fileThatTheHostMayNotAcceptIsARefusal(@TempDir Path directory) throws IOException {
+    Path readOnly = Files.createDirectory(directory.resolve("read-only"));
+    Files.setPosixFilePermissions(readOnly, PosixFilePermissions.fromString("r-x------"));
+
+    assertThat(refusalOf(engine, "write-file " + readOnly.resolve("node.log")))
+        .isEqualTo("write to this machine's " + readOnly);
+    assertThat(refusalOf(engine, "make-directories " + readOnly.resolve("logs"))).isNotEmpty();
+    assertThat(refusalOf(engine, "write-file " + directory)).isNotEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void homeDirectoryCountsOnlyForANodeThatAsksForIt(@TempDir Path home) throws IOException {
+    Files.createDirectory(home.resolve("only-at-home"));
+    try (Engine atHome = startEngineWith("HOME='" + home + "'", home)) {
+      assertThat(refusalOf(atHome, "write-in-home only-at-home/node.log")).isEmpty();
+      assertThat(refusalOf(atHome, "file only-at-home")).isEmpty();
+      assertThat(perform(atHome, "write-file only-at-home/node.log").value()).isOne();
+    }
   }
 
   @Test

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Edits two functions of Rust's library, if a module has them under their usual names. {@code
- * adapter.mjs} is the counterpart of both edits.
+ * Edits three functions of Rust's library, if a module has them under their usual names. {@code
+ * adapter.mjs} is the counterpart of these edits.
  */
 final class RustEdits {
   /** Matches {@code std::process::id} in both of Rust's schemes for mangling names. */
@@ -23,6 +23,7 @@ final class RustEdits {
       Pattern.compile("_ZN3std7process2id17h\\w+|_RNvNtCs\\w+_3std7process2id");
 
   private static final int GETENV_DESCRIPTOR = -1;
+  private static final int ENVIRON_DESCRIPTOR = -2;
 
   private RustEdits() {}
 
@@ -31,7 +32,9 @@ final class RustEdits {
         .filter(function -> PROCESS_ID.matcher(function.name()).matches())
         .findFirst()
         .ifPresent(function -> returnProcessId(module, function));
-    module.function("getenv").ifPresent(function -> reportVariable(module, function));
+    // A run has no verdict if the node has missed one of the user's variables.
+    reportCalls(module, "getenv", GETENV_DESCRIPTOR, LOCAL_GET);
+    reportCalls(module, "__wasilibc_get_environ", ENVIRON_DESCRIPTOR, I32_CONST);
   }
 
   /** WASI has no process IDs, so the function would panic. */
@@ -41,13 +44,20 @@ final class RustEdits {
         new ByteOutput().bytes(GLOBAL_GET).unsigned(global).bytes(END).toByteArray());
   }
 
-  /** A node that misses one of the user's variables may fail although it is correct. */
-  private static void reportVariable(WasmBinary module, WasmFunction getenv) {
+  /**
+   * Makes a function report each of its calls to the adapter.
+   *
+   * @param argumentOpcode {@code LOCAL_GET} to report the first argument, or {@code I32_CONST} for
+   *     a function without arguments
+   */
+  private static void reportCalls(
+      WasmBinary module, String name, int descriptor, int argumentOpcode) {
     List<String> imports = module.imports().stream().map(WasmBinary.Import::name).toList();
     if (imports.contains("fd_write")) {
-      ByteOutput report = new ByteOutput().bytes(I32_CONST).signed(GETENV_DESCRIPTOR);
-      report.bytes(LOCAL_GET, 0, I32_CONST, 0, I32_CONST, 0);
-      getenv.insert(0, report.bytes(CALL).unsigned(imports.indexOf("fd_write")).bytes(DROP));
+      ByteOutput report = new ByteOutput().bytes(I32_CONST).signed(descriptor);
+      report.bytes(argumentOpcode, 0, I32_CONST, 0, I32_CONST, 0);
+      report.bytes(CALL).unsigned(imports.indexOf("fd_write")).bytes(DROP);
+      module.function(name).ifPresent(function -> function.insert(0, report));
     }
   }
 }

@@ -114,20 +114,15 @@ final class WasmLimits {
   }
 
   /**
-   * Throws if a node of a failed run was refused a request that a native process is granted.
+   * Throws if a node was refused a request. A native process may have acted on another answer, so
+   * neither a failure nor a pass says anything about it.
    *
    * @param refusal the node's {@linkplain Step.Result#refusal refusal}
-   * @param anomaly the first anomaly of the run
    */
-  static void checkRefusal(String node, String refusal, Anomaly anomaly) {
+  static void checkRefusal(String node, String refusal) {
     if (!refusal.isEmpty()) {
       throw limit(
-          "%s tried to %s, which a simulated node cannot do. That may be why the run failed (%s: %s)"
-              .formatted(
-                  node,
-                  Quotes.abbreviate(refusal),
-                  anomaly.kind(),
-                  Quotes.abbreviate(anomaly.words().lines().findFirst().orElse(""))));
+          node + " tried to " + Quotes.abbreviate(refusal) + ", which a simulated node cannot do");
     }
   }
 

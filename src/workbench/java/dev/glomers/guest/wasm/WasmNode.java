@@ -196,7 +196,7 @@ final class WasmNode extends ProgramNode {
 
   @Override
   public void requireFairRun(String workload, List<Anomaly> anomalies) {
-    WasmLimits.checkRefusal(id(), refusal, anomalies.get(0));
+    WasmLimits.checkRefusal(id(), refusal);
     WasmLimits.checkDuplicateIds(workload, anomalies, language.limits());
     cluster
         .throttle()

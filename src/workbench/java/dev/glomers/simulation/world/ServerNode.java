@@ -92,10 +92,10 @@ public abstract class ServerNode {
   public void onSetUpFailed(String requestType, Throwable failure) {}
 
   /**
-   * Called at the end of a run that has anomalies.
+   * Called at the end of every run.
    *
    * @throws CannotSimulateException if a limit of this node's platform may have caused the
-   *     anomalies
+   *     anomalies, or may have hidden others
    */
   public void requireFairRun(String workload, List<Anomaly> anomalies) {}
 

@@ -43,6 +43,7 @@ const REFUSED_REQUESTS = new Map([
   [-4, "list the network interfaces"],
   [-5, "load a time zone"],
   [-6, "make a system call that WASI lacks"],
+  [-7, "list your environment variables"],
 ]);
 
 /**

@@ -8,15 +8,13 @@ import { RustObserver } from "./rust-observer.mjs";
 /** The crates below a node's own code: Rust's library, and the usual runtimes and codecs. */
 const LIBRARY_CRATE = /^(?:core|std|alloc|__rustc|hashbrown|tokio|(?:serde|futures|crossbeam)\w*)$/;
 
-/** The global variable that RustEdits.java adds to a module, and its descriptor for `getenv`. */
+/** The global variable that RustEdits.java adds to a module, and the descriptors of its reports. */
 const PROCESS_ID = "glomers.process_id";
 const GETENV_DESCRIPTOR = -1;
+const ENVIRON_DESCRIPTOR = -2;
 
 /** The number of process IDs on Linux. */
 const MAX_PROCESS_ID = 1 << 22;
-
-/** These variables only format a node's log, so a node that misses them is refused nothing. */
-const LOGGING_VARIABLE = /^(?:RUST_|NO_COLOR$|CLICOLOR|COLORTERM$)/;
 
 /**
  * With a single worker, one task that blocks would stop all others, which it does not natively.
@@ -75,7 +73,11 @@ export function attach(guest, firstRequest) {
   return {
     onReport(descriptor, address) {
       if (descriptor === GETENV_DESCRIPTOR) {
-        recordVariable(guest, address);
+        // The address is that of the variable's name, which ends with a zero.
+        const length = new Uint8Array(guest.memory.buffer, address).indexOf(0);
+        guest.refusals.addVariable(guest.memory.text(address, length));
+      } else if (descriptor === ENVIRON_DESCRIPTOR) {
+        guest.refusals.add("list your environment variables");
       }
     },
     onStepEnd: () => ({ preemptionCount: 0, observations: observer.takeReport() }),
@@ -91,15 +93,4 @@ export function attach(guest, firstRequest) {
       onThreadDump: () => observer.dumpThreads(),
     }),
   };
-}
-
-/**
- * @param {Guest} guest
- * @param {number} address the name of an environment variable, which ends with a zero
- */
-function recordVariable({ memory, refusals }, address) {
-  const name = memory.text(address, new Uint8Array(memory.buffer, address).indexOf(0));
-  if (!LOGGING_VARIABLE.test(name)) {
-    refusals.addVariable(name);
-  }
 }

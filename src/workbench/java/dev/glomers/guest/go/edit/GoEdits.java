@@ -13,7 +13,7 @@ import java.util.Optional;
  *       os.Getpid}, gets no verdict. {@code runtime.NumCPU} returns 1, which can fail a node that
  *       is correct on a larger machine.
  *   <li>Without {@link GoRefusals}, a refused program, connection, time zone or variable is noticed
- *       only if the node exits with Go's error. Otherwise its failure counts as the node's own.
+ *       only if the node exits with Go's error. Otherwise the run's verdict counts.
  *   <li>Without {@link GoPreemption}, which also applies {@link GoInterleaving}, the faults {@code
  *       preemption} and {@code interleaving} are refused.
  *   <li>Without {@link GoObservation}, an explanation has only the source lines of a panic.

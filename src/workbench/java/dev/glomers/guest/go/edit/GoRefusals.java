@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Makes a Go module report the requests that Go's standard library refuses without a call to the
  * host. WASI has no way to start a program, for example, so {@code os/exec} fails by itself. The
- * engine has to know of such a request, because a failure that follows it proves no bug.
+ * engine has to know of such a request, because the run then has no verdict.
  */
 final class GoRefusals {
   /** The kinds of request, with their functions. {@code adapter.mjs} has the same descriptors. */
@@ -17,7 +17,8 @@ final class GoRefusals {
     CONNECTION(-3, "net\\.(Dial\\w*|__Dialer_\\.Dial\\w*|(__Resolver_\\.)?Lookup(Host|IP\\w*))"),
     NETWORK_INTERFACES(-4, "net\\.Interface(s|Addrs|ByIndex|ByName)"),
     TIME_ZONE(-5, "time\\.loadLocation"),
-    SYSTEM_CALL(-6, "syscall\\.((Raw)?Syscall6?|Socket|Pipe|Dup2?|(C|Fc|Lc)hown|Getrlimit)");
+    SYSTEM_CALL(-6, "syscall\\.((Raw)?Syscall6?|Socket|Pipe|Dup2?|(C|Fc|Lc)hown|Getrlimit)"),
+    WHOLE_ENVIRONMENT(-7, "syscall\\.Environ");
 
     private final int descriptor;
     private final Pattern functions;

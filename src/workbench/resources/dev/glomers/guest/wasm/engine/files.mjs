@@ -1,5 +1,6 @@
 // The files of one node, which exist only in memory. The engine never opens a file of the host.
 
+import { posix } from "node:path";
 import { GUEST_DIRECTORY, GUEST_FILES } from "./environment.mjs";
 import { Errno, failUnless } from "./errno.mjs";
 
@@ -75,8 +76,8 @@ class RandomDevice extends NullDevice {
 }
 
 /**
- * A tree of files, addressed by normalized absolute paths. Creating a file also creates its missing
- * parent directories, because a node may log to a directory that only its author's machine has.
+ * A tree of files, addressed by normalized absolute paths. A node may create a file in any
+ * directory that the host has. That directory then appears in the tree, without the host's files.
  */
 export class FileSystem {
   /** @type {Map<string, Inode>} */
@@ -84,15 +85,15 @@ export class FileSystem {
   #createdCount = 0;
   #refusals;
 
-  /** @param {Refusals} refusals learns of each file that the node looks for in vain */
+  /** @param {Refusals} refusals learns of each file that the node misses or creates */
   constructor(refusals) {
     this.#refusals = refusals;
-    this.create(GUEST_DIRECTORY, true);
-    GUEST_FILES.forEach((text, path) => this.create(path, false).write(Buffer.from(text), 0));
-    this.create("/dev", true);
-    this.#inodes.set("/dev/null", new NullDevice(++this.#createdCount, false));
-    this.#inodes.set("/dev/random", new RandomDevice(++this.#createdCount, false));
-    this.#inodes.set("/dev/urandom", new RandomDevice(++this.#createdCount, false));
+    ["/", GUEST_DIRECTORY, "/etc"].forEach((path) => this.#add(path, Inode, true));
+    GUEST_FILES.forEach((text, path) => this.#add(path, Inode, false).write(Buffer.from(text), 0));
+    this.#add("/dev", Inode, true);
+    this.#add("/dev/null", NullDevice, false);
+    this.#add("/dev/random", RandomDevice, false);
+    this.#add("/dev/urandom", RandomDevice, false);
   }
 
   /** @param {string} path */
@@ -118,9 +119,8 @@ export class FileSystem {
   create(path, isDirectory) {
     failUnless(!this.has(path), Errno.EXIST);
     this.#createParentOf(path);
-    const inode = new Inode(++this.#createdCount, isDirectory);
-    this.#link(path, inode);
-    return inode;
+    this.#refusals.addCreatedFile(path, isDirectory);
+    return this.#add(path, Inode, isDirectory);
   }
 
   /**
@@ -130,7 +130,7 @@ export class FileSystem {
    */
   list(path) {
     return [...this.#inodes.keys()]
-      .filter((each) => each !== path && parentOf(each) === path)
+      .filter((each) => each !== path && posix.dirname(each) === path)
       .map((child) => child.slice(child.lastIndexOf("/") + 1));
   }
 
@@ -156,35 +156,31 @@ export class FileSystem {
       this.remove(to, isDirectory);
     }
     this.#createParentOf(to);
+    this.#refusals.addCreatedFile(to, isDirectory);
     for (const [path, inode] of [...this.#inodes]) {
       if (path === from || path.startsWith(from + "/")) {
         this.#inodes.delete(path);
-        this.#link(to + path.slice(from.length), inode);
+        this.#inodes.set(to + path.slice(from.length), inode);
       }
     }
   }
 
-  /** @type {(path: string, inode: Inode) => void} */
-  #link(path, inode) {
+  /** @type {(path: string, Kind: typeof Inode, isDirectory: boolean) => Inode} */
+  #add(path, Kind, isDirectory) {
+    const inode = new Kind(++this.#createdCount, isDirectory);
     this.#inodes.set(path, inode);
-    this.#refusals.withdrawFile(path);
+    return inode;
   }
 
   /** @param {string} path */
   #createParentOf(path) {
-    if (path !== "/") {
-      const parent = this.#inodes.get(parentOf(path)) ?? this.create(parentOf(path), true);
-      failUnless(parent.isDirectory, Errno.NOTDIR);
-    }
+    const parent = posix.dirname(path);
+    failUnless(this.has(parent) || this.#refusals.findOnHost(parent) !== undefined, Errno.NOENT);
+    failUnless((this.#inodes.get(parent) ?? this.create(parent, true)).isDirectory, Errno.NOTDIR);
   }
 
   /** Returns the files and directories that have a path. */
   inodes() {
     return this.#inodes.values();
   }
-}
-
-/** @param {string} path */
-function parentOf(path) {
-  return path.slice(0, path.lastIndexOf("/")) || "/";
 }

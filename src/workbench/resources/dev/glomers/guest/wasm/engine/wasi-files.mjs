@@ -13,7 +13,7 @@ import { NO_TIMEOUT, Outcome } from "./wire.mjs";
 const MAX_TOTAL_FILE_BYTES = 256 << 20;
 
 const FileType = { UNKNOWN: 0, DIRECTORY: 3, REGULAR_FILE: 4 };
-const DescriptorFlag = { APPEND: 1, NON_BLOCKING: 4 };
+export const DescriptorFlag = { APPEND: 1, NON_BLOCKING: 4 };
 const ALL_RIGHTS = (1 << 30) - 1;
 const FILESTAT_BYTES = 64;
 const DIRENT_BYTES = 24;

@@ -3,19 +3,27 @@
 import { posix } from "node:path";
 import { Errno, failUnless } from "./errno.mjs";
 import { WasiCalls } from "./wasi-calls.mjs";
-import { writeFilestat } from "./wasi-files.mjs";
+import { DescriptorFlag, writeFilestat } from "./wasi-files.mjs";
 
 /** @import { Inode } from "./files.mjs" */
 
 const OpenFlag = { CREATE: 1, DIRECTORY: 2, EXCLUSIVE: 4, TRUNCATE: 8 };
+
+/** The rights to read a file and to list a directory. */
+const RIGHTS_TO_READ = (1n << 1n) | (1n << 14n);
 
 export class PathCalls extends WasiCalls {
   /**
    * @type {(fd: number, lookupFlags: number, name: number, length: number, openFlags: number,
    *     rights: bigint, inheritedRights: bigint, flags: number, fdOut: number) => void}
    */
-  path_open(fd, _lookupFlags, name, length, openFlags, _rights, _inheritedRights, flags, fdOut) {
+  path_open(fd, _lookupFlags, name, length, openFlags, rights, _inheritedRights, flags, fdOut) {
     const path = this.#resolve(fd, name, length);
+    // Many programs open their log for reading too, but they truncate it or append to it.
+    const isLog = openFlags & OpenFlag.TRUNCATE || flags & DescriptorFlag.APPEND;
+    if (rights & RIGHTS_TO_READ && !isLog) {
+      this.guest.refusals.addRead(path);
+    }
     const stream = this.#standardStreamAt(path);
     const open = stream
       ? { stream, flags }
