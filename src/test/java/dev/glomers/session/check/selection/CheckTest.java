@@ -394,6 +394,18 @@ class CheckTest {
     assertThat(printed(machine.check(""))).contains("1-echo FAILED");
   }
 
+  @Test
+  void moveToRealProcessesIsNotBlamedOnTheEnvironment() throws IOException {
+    machine.write(FILE, "1.go=echo");
+    machine.writeGoNode("echo", "solves:1");
+    machine.check("");
+    machine.writeGoNode("echo", "solves:1 STORM");
+    machine.check("");
+
+    assertThat(machine.tests).contains("1 real");
+    assertThat(machine.notices).noneMatch(notice -> notice.contains("other inputs"));
+  }
+
   @ParameterizedTest
   @CsvSource({"--rerun, 14", "all, 14", "3c, 1"})
   void rerunAndNamedPartsUseNoEarlierResult(String argument, int testCount) throws IOException {

@@ -46,8 +46,8 @@ record PartJudge(
       if (passes.holds(part, program, hashes) && !isBrokenModule(nodes)) {
         return new ResultOfBuild(last.get(), Origin.UNCHANGED, Optional.of(hashes));
       }
-      // A program that needs real processes tries the simulator in every check, even unchanged.
-      if (last.get().isSimulated() || !(nodes instanceof NodesUnderTest.Simulated)) {
+      // The simulator and real processes have different inputs, so their difference says nothing.
+      if (last.get().isSimulated() == (nodes instanceof NodesUnderTest.Simulated)) {
         change = Optional.of(passes.describeChange(part, program, hashes));
       }
     }
