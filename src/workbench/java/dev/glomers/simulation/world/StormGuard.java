@@ -6,6 +6,8 @@ import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
+import java.util.List;
 import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
 import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
 
@@ -29,8 +31,26 @@ public final class StormGuard {
   /** Each node gets {@code init}, and may get a request such as {@code topology}. */
   private static final long SET_UP_REQUESTS_PER_NODE = 2;
 
-  private static final String PILE_UP = "over a million messages or timers have piled up";
-  private static final String TIMER_OF = "a timer of ";
+  /** The evidence of a storm that would never end, and the last event before it was stopped. */
+  private record EndlessStorm(String summary, String node, NodeEvent lastEvent, boolean isPileUp)
+      implements Evidence {
+    @Override
+    public List<String> details() {
+      String event =
+          lastEvent instanceof MessageReceived received
+              ? "the message \"%s\" from %s to %s"
+                  .formatted(received.packet().message().type(), received.packet().src(), node)
+              : "a timer of " + node;
+      return List.of(
+          "The last event was %s. Look for code that forwards, retries or schedules it without end."
+              .formatted(event));
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of();
+    }
+  }
 
   private final Clock clock;
   private final Network network;
@@ -60,8 +80,9 @@ public final class StormGuard {
 
   /** Returns whether an anomaly is a storm in which timers were filling the memory. */
   public static boolean isPileUpByTimers(Anomaly anomaly) {
-    String description = anomaly.evidence().description();
-    return description.startsWith(PILE_UP) && description.contains(TIMER_OF);
+    return anomaly.evidence() instanceof EndlessStorm storm
+        && storm.isPileUp()
+        && !(storm.lastEvent() instanceof MessageReceived);
   }
 
   /** Checks the traffic before a delivery, when no node's code can catch the {@link Violation}. */
@@ -85,10 +106,12 @@ public final class StormGuard {
     eventsWithoutProgress = progress == lastProgress ? eventsWithoutProgress + 1 : 0;
     lastProgress = progress;
     if (eventsWithoutProgress > burstLimit()) {
-      throw endlessStorm("the nodes handled over a million events in one instant", node, event);
+      String summary = "the nodes handled over a million events in one instant";
+      throw storm(new EndlessStorm(summary, node, event, /* isPileUp= */ false));
     }
     if (Math.max(network.inFlightCount(), clock.scheduledCount()) > burstLimit()) {
-      throw endlessStorm(PILE_UP, node, event);
+      String summary = "over a million messages or timers have piled up";
+      throw storm(new EndlessStorm(summary, node, event, /* isPileUp= */ true));
     }
   }
 
@@ -110,7 +133,7 @@ public final class StormGuard {
   private void checkRate() {
     long messagesInSecond = network.serverMessageCount() - messagesBeforeSecond;
     if (Math.max(messagesInSecond, eventsInSecond) > maxPerSecond) {
-      throw storm("the nodes handled more than " + maxPerSecond + " events in one second");
+      throw storm(new Evidence.Text("the nodes handled more than " + maxPerSecond + " events in one second"));
     }
     long currentSecond = clock.nowNanos() / NANOS_PER_SECOND;
     if (currentSecond != second) {
@@ -120,18 +143,7 @@ public final class StormGuard {
     }
   }
 
-  private static Violation endlessStorm(String summary, String node, NodeEvent lastEvent) {
-    String event =
-        lastEvent instanceof MessageReceived received
-            ? "the message \"%s\" from %s to %s"
-                .formatted(received.packet().message().type(), received.packet().src(), node)
-            : TIMER_OF + node;
-    return storm(
-        "%s\n    The last event was %s. Look for code that forwards, retries or schedules it without end."
-            .formatted(summary, event));
-  }
-
-  private static Violation storm(String description) {
-    return new Violation(CommonAnomalies.STORM.toAnomaly(new Evidence.Text(description)));
+  private static Violation storm(Evidence evidence) {
+    return new Violation(CommonAnomalies.STORM.toAnomaly(evidence));
   }
 }
