@@ -134,6 +134,32 @@ class WorkloadDetectorTest {
         .isEqualTo(isRefused);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # The log of each run: request, control, request again, longer control.
+          handler that throws | no name uuid | zzzz           | no name uuid | zzzz           | false
+          unknown type        | on_send?     | on_zzzz?       | on_send?     | on_zzzz?       | true
+          log of a timer      | tick         | idle           | tick         | tick           | true
+          random text         | id qwx       | id kpl         | id mnr       | id vvs         | true
+          """)
+  void logIsAnAttemptOnlyIfTheRequestCausesIt(
+      String name, String first, String second, String third, String fourth, boolean isRefused)
+      throws Exception {
+    Iterator<String> logs = List.of(first, second, third, fourth).iterator();
+    TestRunner silentNodes =
+        (test, seed, trace) -> {
+          trace.keptStderr(0, "n0", logs.next());
+          return Simulation.of(test, unused -> (cluster, on) -> {}).run(seed, trace);
+        };
+    OfficialTest kafka = OfficialTest.of("kafka").build();
+
+    assertThat(new RefusalProbe(unused -> silentNodes, kafka, Trace.NONE).isRefused())
+        .isEqualTo(isRefused);
+  }
+
   @Test
   void broadcastIsDetectedWithoutAValueThatCouldStartAStorm() throws Exception {
     Part part = Parts.find().get("3b");

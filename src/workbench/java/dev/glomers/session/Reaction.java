@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Records how a program reacts to the only request of a run: its replies, the errors on its stderr,
- * its exit, and its messages to peers and stores. Ordinary log lines are left out.
+ * its exit, and its activity, which consists of its log and its messages to peers and stores.
  */
 final class Reaction implements Trace {
   private static final Pattern NOT_SUPPORTED =
@@ -41,7 +40,7 @@ final class Reaction implements Trace {
 
   private final List<String> replies = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
-  private final Set<String> messageWords = new HashSet<>();
+  private final Set<String> activityWords = new HashSet<>();
   private boolean hasStarted;
   private boolean hasExited;
 
@@ -55,10 +54,15 @@ final class Reaction implements Trace {
     if (hasStarted && Packet.isClient(packet.dest())) {
       replies.add(packet.body());
     } else if (Packet.isNode(packet.src())) {
-      String receiver = Packet.isNode(packet.dest()) ? "peer" : packet.dest();
-      Matcher words = STABLE_WORD.matcher(packet.body().toLowerCase(Locale.ROOT));
-      words.results().forEach(word -> messageWords.add(receiver + " " + word.group()));
+      addActivity(Packet.isNode(packet.dest()) ? "peer" : packet.dest(), packet.body());
     }
+  }
+
+  private void addActivity(String receiver, String text) {
+    STABLE_WORD
+        .matcher(normalize(text))
+        .results()
+        .forEach(word -> activityWords.add(receiver + " " + word.group()));
   }
 
   @Override
@@ -69,6 +73,7 @@ final class Reaction implements Trace {
 
   @Override
   public void logged(long timeNanos, String node, String line) {
+    addActivity("log", line);
     if (LOGGED_ERROR.matcher(line).find()) {
       errors.add(line);
     }
@@ -87,7 +92,7 @@ final class Reaction implements Trace {
   void finish(Run run) throws EOFException {
     for (Anomaly anomaly : run.anomalies()) {
       if (anomaly.evidence() instanceof ProtocolViolation.Exited exit) {
-        boolean wasQuiet = messageWords.isEmpty() && exit.stderr().headline().isEmpty();
+        boolean wasQuiet = activityWords.isEmpty() && exit.stderr().headline().isEmpty();
         if (wasQuiet && exit.exitStatus() == 0) {
           throw new EOFException(exit.summary());
         }
@@ -125,12 +130,12 @@ final class Reaction implements Trace {
   }
 
   /**
-   * Returns the words of all messages except the replies to the request, each with its receiver.
+   * Returns the words of the log and of all messages except the replies, each with its receiver.
    * All peers count as one receiver, because a node may choose among them at random. A program that
    * has exited has no such words, because its exit races with its timers.
    */
-  Set<String> messageWords() {
-    return new HashSet<>(hasExited ? Set.of() : messageWords);
+  Set<String> activityWords() {
+    return new HashSet<>(hasExited ? Set.of() : activityWords);
   }
 
   /**
@@ -141,11 +146,14 @@ final class Reaction implements Trace {
    */
   Set<String> wordsWithout(Pattern ignored) {
     String text = String.join("\n", replies) + "\n" + String.join("\n", errors);
-    String lowercase = SUGGESTION.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
     return STABLE_WORD
-        .matcher(ignored.matcher(lowercase).replaceAll(""))
+        .matcher(ignored.matcher(normalize(text)).replaceAll(""))
         .results()
         .map(MatchResult::group)
         .collect(Collectors.toSet());
+  }
+
+  private static String normalize(String text) {
+    return SUGGESTION.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
   }
 }

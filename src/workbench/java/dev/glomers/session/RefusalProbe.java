@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  *
  * <p>One run sends a request of the challenge. A second run sends a <em>control request</em>, which
  * has the same fields, but a type that no challenge has. The program refuses the challenge if it
- * reacts to both requests in the same way, which includes its messages to peers and stores.
+ * reacts to both requests in the same way, which includes its log and its messages to peers and
+ * stores.
  */
 final class RefusalProbe {
   private static final long SEED = 1;
@@ -79,13 +80,13 @@ final class RefusalProbe {
     Request control = request.toControl();
     Reaction refusal = send(control, SHORT_WAIT_SECONDS);
     Pattern types = Pattern.compile(request.type() + "|" + control.type());
-    Set<String> caused = reaction.messageWords();
-    caused.removeIf(types.asPredicate().or(refusal.messageWords()::contains));
+    Set<String> caused = reaction.activityWords();
+    caused.removeIf(types.asPredicate().or(refusal.activityWords()::contains));
     if (!caused.isEmpty()) {
-      // Timers send messages too. The request has caused a message only if the message recurs,
+      // Timers log and send messages too. The request has caused a word only if the word recurs,
       // and if a longer run of the control request still lacks it.
-      caused.retainAll(send(request, SHORT_WAIT_SECONDS).messageWords());
-      caused.removeAll(send(control, FULL_WAIT_SECONDS).messageWords());
+      caused.retainAll(send(request, SHORT_WAIT_SECONDS).activityWords());
+      caused.removeAll(send(control, FULL_WAIT_SECONDS).activityWords());
     }
     if (!reaction.wordsWithout(types).equals(refusal.wordsWithout(types))) {
       // On a busy machine, the short wait may have ended in the middle of a stack trace.

@@ -4,13 +4,17 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
  * Runs tests of real processes concurrently, and starts them in the order of their submission. It
@@ -27,6 +31,14 @@ public final class TestPool implements AutoCloseable {
     T run(Trace listener) throws IOException;
   }
 
+  /**
+   * A task that may be repeated alone, because another cluster may have held a port or a file that
+   * its nodes need. The repetition would hide a rare bug, so such a task must not give a verdict.
+   *
+   * @param confirmed gives the result of the first attempt, or else that of the repetition
+   */
+  public record Repeatable<T>(Future<T> firstAttempt, FutureTask<T> confirmed) {}
+
   /** This limit protects the memory. It admits three clusters of 25 nodes. */
   private static final int MAX_PROCESSES = 80;
 
@@ -37,7 +49,8 @@ public final class TestPool implements AutoCloseable {
   private static final int RATE_PER_PROCESS = 100;
 
   private final Semaphore freeLoad = new Semaphore(maxLoad());
-  private final Semaphore freeProcesses = new Semaphore(MAX_PROCESSES);
+  private final int maxProcesses;
+  private final Semaphore freeProcesses;
 
   /** A test holds this permit while its nodes are starting. */
   private final Semaphore startPermit = new Semaphore(1);
@@ -48,6 +61,21 @@ public final class TestPool implements AutoCloseable {
 
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> Tasks.newDaemon("test", task));
+
+  /** Creates a pool whose tests run side by side. */
+  public TestPool() {
+    this(/* isSerial= */ false);
+  }
+
+  /**
+   * Creates a pool.
+   *
+   * @param isSerial whether a test starts only when the previous test has ended
+   */
+  public TestPool(boolean isSerial) {
+    maxProcesses = isSerial ? 1 : MAX_PROCESSES;
+    freeProcesses = new Semaphore(maxProcesses);
+  }
 
   /**
    * Queues a task that runs the test. The task starts once the pool has capacity for the test, and
@@ -81,7 +109,7 @@ public final class TestPool implements AutoCloseable {
         () -> {
           try {
             load.acquire(loadOf(test));
-            processes.acquire(Math.min(MAX_PROCESSES, test.nodeCount()));
+            processes.acquire(Math.min(maxProcesses, test.nodeCount()));
             start.acquire(1);
             threads.execute(runAndRelease);
           } catch (InterruptedException poolIsClosing) {
@@ -89,6 +117,33 @@ public final class TestPool implements AutoCloseable {
           }
         });
     return result;
+  }
+
+  /** Queues a task that {@link #awaitKeys} repeats alone if its result is doubtful. */
+  public <T> Repeatable<T> submitRepeatable(
+      OfficialTest test, ObservableTask<T> task, Predicate<T> isDoubtful) {
+    Future<T> first = submit(test, task);
+    Callable<T> confirmation =
+        () -> isDoubtful.test(Tasks.await(first)) ? task.run(Trace.NONE) : Tasks.await(first);
+    return new Repeatable<>(first, new FutureTask<>(confirmation));
+  }
+
+  /**
+   * Waits for all tasks of a pool, and returns the keys of those whose results meet a condition.
+   */
+  public static <K, T> List<K> awaitKeys(Map<K, Repeatable<T>> tasks, Predicate<T> condition)
+      throws IOException {
+    for (Repeatable<T> task : tasks.values()) {
+      Tasks.await(task.firstAttempt());
+    }
+    List<K> keys = new ArrayList<>();
+    for (Map.Entry<K, Repeatable<T>> task : tasks.entrySet()) {
+      task.getValue().confirmed().run(); // This does nothing if keys share the task.
+      if (condition.test(Tasks.await(task.getValue().confirmed()))) {
+        keys.add(task.getKey());
+      }
+    }
+    return keys;
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.session.TestPool.Repeatable;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -64,8 +64,10 @@ public final class WorkloadDetector {
    *
    * @param implemented whether the replies matched all patterns of the workload
    * @param nodesStarted whether all nodes acknowledged {@code init} in time
+   * @param failedAtStart whether a node exited or hung before any operation, as it may if its port
+   *     or its lock is taken
    */
-  private record Probe(boolean implemented, boolean nodesStarted) {}
+  private record Probe(boolean implemented, boolean nodesStarted, boolean failedAtStart) {}
 
   /**
    * How a program has reacted to the requests of some parts. It has {@linkplain RefusalProbe
@@ -96,26 +98,27 @@ public final class WorkloadDetector {
   public static Reactions reactionsOf(TestRunner.Factory program, List<Part> parts)
       throws IOException {
     try (TestPool pool = new TestPool()) {
-      Map<Part, Future<Probe>> probes =
+      Map<Part, Repeatable<Probe>> probes =
           submitProbes(pool, program.runner(UnaryOperator.identity()), parts);
       if (!awaitStart(probes)) {
         return new Reactions(List.of(), parts);
       }
-      List<Part> answered = awaitParts(probes, Probe::implemented);
-      Map<Part, Future<Boolean>> refusals =
+      List<Part> answered = TestPool.awaitKeys(probes, Probe::implemented);
+      Map<Part, Repeatable<Boolean>> refusals =
           submit(
               pool,
               parts.stream().filter(part -> !answered.contains(part)).toList(),
-              (test, listener) -> new RefusalProbe(program, test, listener).isRefused());
-      return new Reactions(answered, awaitParts(refusals, refuses -> !refuses));
+              (test, listener) -> new RefusalProbe(program, test, listener).isRefused(),
+              refuses -> !refuses);
+      return new Reactions(answered, TestPool.awaitKeys(refusals, refuses -> !refuses));
     }
   }
 
   /** Returns the parts whose requests a program answers with replies of the right shape. */
   static List<Part> partsAnsweredBy(TestRunner program, List<Part> parts) throws IOException {
     try (TestPool pool = new TestPool()) {
-      Map<Part, Future<Probe>> probes = submitProbes(pool, program, parts);
-      return awaitStart(probes) ? awaitParts(probes, Probe::implemented) : List.of();
+      Map<Part, Repeatable<Probe>> probes = submitProbes(pool, program, parts);
+      return awaitStart(probes) ? TestPool.awaitKeys(probes, Probe::implemented) : List.of();
     }
   }
 
@@ -141,20 +144,24 @@ public final class WorkloadDetector {
     return implemented;
   }
 
-  private static Map<Part, Future<Probe>> submitProbes(
+  private static Map<Part, Repeatable<Probe>> submitProbes(
       TestPool pool, TestRunner program, List<Part> parts) {
-    return submit(pool, parts, (test, listener) -> probe(program, test, listener));
+    return submit(
+        pool, parts, (test, listener) -> probe(program, test, listener), Probe::failedAtStart);
   }
 
   /** Submits a task for the first part of each workload. The later parts share its result. */
-  private static <T> Map<Part, Future<T>> submit(TestPool pool, List<Part> parts, Task<T> task) {
-    Map<String, Future<T>> byWorkload = new HashMap<>();
-    Map<Part, Future<T>> byPart = new LinkedHashMap<>();
+  private static <T> Map<Part, Repeatable<T>> submit(
+      TestPool pool, List<Part> parts, Task<T> task, Predicate<T> isDoubtful) {
+    Map<String, Repeatable<T>> byWorkload = new HashMap<>();
+    Map<Part, Repeatable<T>> byPart = new LinkedHashMap<>();
     for (Part part : parts) {
       OfficialTest test = shortened(part.tests().get(0));
-      Future<T> result =
+      Repeatable<T> result =
           byWorkload.computeIfAbsent(
-              test.workload(), unused -> pool.submit(test, listener -> task.run(test, listener)));
+              test.workload(),
+              unused ->
+                  pool.submitRepeatable(test, listener -> task.run(test, listener), isDoubtful));
       byPart.put(part, result);
     }
     return byPart;
@@ -164,20 +171,9 @@ public final class WorkloadDetector {
    * Returns whether the nodes of the first probe have started. That probe starts alone, so if it
    * fails, each other probe would wait in vain too.
    */
-  private static boolean awaitStart(Map<Part, Future<Probe>> probes) throws IOException {
-    return probes.isEmpty() || Tasks.await(probes.values().iterator().next()).nodesStarted();
-  }
-
-  /** Returns the parts whose results meet a condition. */
-  private static <T> List<Part> awaitParts(Map<Part, Future<T>> results, Predicate<T> condition)
-      throws IOException {
-    List<Part> parts = new ArrayList<>();
-    for (Map.Entry<Part, Future<T>> result : results.entrySet()) {
-      if (condition.test(Tasks.await(result.getValue()))) {
-        parts.add(result.getKey());
-      }
-    }
-    return parts;
+  private static boolean awaitStart(Map<Part, Repeatable<Probe>> probes) throws IOException {
+    return probes.isEmpty()
+        || Tasks.await(probes.values().iterator().next().firstAttempt()).nodesStarted();
   }
 
   private static OfficialTest shortened(OfficialTest test) {
@@ -207,6 +203,8 @@ public final class WorkloadDetector {
         };
     Run run = program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
     boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
-    return new Probe(unmatched.isEmpty(), nodesStarted);
+    boolean exitedAtStart =
+        run.operations() == 0 && run.anomalies().stream().anyMatch(CommonAnomalies.ENDED::matches);
+    return new Probe(unmatched.isEmpty(), nodesStarted, exitedAtStart || !nodesStarted);
   }
 }

@@ -39,7 +39,10 @@ class ProcessShrinkerTest {
     Explanation explanation =
         Explainer.explain(originalBug.simulation(TEST), 1, Figures.NONE).orElseThrow();
     TestRunner nodes = (test, seed, trace) -> bugWhileShrinking.simulation(test).run(seed, trace);
-    return ProcessShrinker.shrink(nodes, TEST, 1, explanation, Duration.ofHours(1)).failures();
+    try (TestPool pool = new TestPool()) {
+      ProcessShrinker shrinker = new ProcessShrinker(nodes, TEST, explanation, pool);
+      return shrinker.search(1, Duration.ofHours(1)).failures();
+    }
   }
 
   @Test

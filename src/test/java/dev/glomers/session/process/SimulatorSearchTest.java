@@ -12,6 +12,7 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.workload.Anomaly;
@@ -23,6 +24,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +43,12 @@ class SimulatorSearchTest {
     Run run = Simulation.of(part, test).run(1);
     Explanation crash =
         Explainer.withoutMessages(new Anomaly("ended", new Evidence.Text("n0 exited"), false));
+    UserProgram neverStarted =
+        new UserProgram(Path.of("sh"), UserProgram.Kind.FILE, null, List.of());
     ShrinkableFailure failure =
         new ShrinkableFailure(
             new TestCase(TestSpec.of(part.name()).build(), part, part.name(), test),
-            (other, seed, trace) -> run,
+            RealProcesses.build(neverStarted),
             run,
             crash);
     UserProgram program =

@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** An executable that is started once for each node, with its arguments. */
@@ -126,11 +125,6 @@ public final class RealProcesses implements NodesUnderTest.Real {
     try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
       return Simulation.of(test, platform).run(seed, trace);
     }
-  }
-
-  /** Returns a runner of this program whose runs end once an anomaly of a fatal kind is certain. */
-  public TestRunner endingEarlyOn(Predicate<String> isFatalKind, StderrFilter stderr) {
-    return runner(simulation -> simulation.endingEarly(isFatalKind), stderr);
   }
 
   @Override

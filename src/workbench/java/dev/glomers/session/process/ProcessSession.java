@@ -185,7 +185,7 @@ public final class ProcessSession {
       sweep.recordPeerTraffic(transcript);
       hasNeverStarted |= !run.valid() && run.operations() == 0 && !hasAnsweredInit(transcript);
       Explainer.explain(run, transcript, sweep.limits())
-          .map(explanation -> ShrinkableFailure.of(testCase, processes, run, explanation))
+          .map(explanation -> new ShrinkableFailure(testCase, processes, run, explanation))
           .ifPresent(failure -> failures.put(sweep, failure));
       report.addRun(() -> SweepLine.of(sweep, run));
     }

@@ -92,16 +92,8 @@ final class ProcessShrinker {
     this.pool = pool;
   }
 
-  /** Searches for the smallest test that fails as an explanation describes. */
-  static Confirmation shrink(
-      TestRunner program, OfficialTest test, long seed, Explanation explanation, Duration budget)
-      throws IOException {
-    try (TestPool pool = new TestPool()) {
-      return new ProcessShrinker(program, test, explanation, pool).search(seed, budget);
-    }
-  }
-
-  private Confirmation search(long seed, Duration budget) throws IOException {
+  /** Searches for the smallest test that fails as the original explanation describes. */
+  Confirmation search(long seed, Duration budget) throws IOException {
     // The last quarter of the budget is reserved for the confirmation runs.
     long endNanos = System.nanoTime() + budget.toNanos();
     long deadlineNanos = endNanos - budget.toNanos() / 4;

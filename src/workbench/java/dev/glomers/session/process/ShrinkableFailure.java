@@ -5,11 +5,14 @@ import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
+import dev.glomers.session.TestPool;
 import dev.glomers.session.TestRunner;
-import dev.glomers.session.nodes.RealProcesses;
+import dev.glomers.session.nodes.Interference;
+import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.process.ProcessShrinker.Confirmation;
 import dev.glomers.session.process.ProcessShrinker.Reproduction;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestCase;
@@ -25,20 +28,17 @@ import java.util.Optional;
  * @param run the failed run, with its history and its plan
  * @param explanation the anomaly and the facts that a smaller test must reproduce
  */
-record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explanation explanation) {
+record ShrinkableFailure(
+    TestCase testCase, NodesUnderTest.Real nodes, Run run, Explanation explanation) {
 
   /**
-   * Keeps a failed run of an executable. The shrinker compares explanations, so its runs end as
-   * this run did. They go on past other kinds of anomalies, which may appear before the kind that
-   * the shrinker looks for.
+   * The shrinker compares explanations, so its runs end as this run did. They go on past other
+   * kinds of anomalies, which may appear before the kind that the shrinker looks for.
    */
-  static ShrinkableFailure of(
-      TestCase testCase, RealProcesses processes, Run run, Explanation explanation) {
-    TestRunner program =
-        run.endedEarlyAt().isPresent()
-            ? processes.endingEarlyOn(explanation.headline().kind()::equals, StderrFilter.NONE)
-            : processes::run;
-    return new ShrinkableFailure(testCase, program, run, explanation);
+  private Simulation endLikeThisRun(Simulation simulation) {
+    return run.endedEarlyAt().isPresent()
+        ? simulation.endingEarly(explanation.headline().kind()::equals)
+        : simulation;
   }
 
   /**
@@ -57,8 +57,12 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
     try (Progress progress = Progress.start(testCase.name())) {
       progress.show(
           "shrinking for about %d s (--shrink 0s skips this)".formatted(budget.toSeconds()));
-      confirmation =
-          ProcessShrinker.shrink(program, testCase.test(), run.seed(), explanation, budget);
+      TestRunner program = nodes.runner(this::endLikeThisRun, StderrFilter.NONE);
+      try (TestPool pool = new TestPool(new Interference(nodes, testCase.test()).exists())) {
+        confirmation =
+            new ProcessShrinker(program, testCase.test(), explanation, pool)
+                .search(run.seed(), budget);
+      }
     }
     List<Reproduction> reproductions = confirmation.failures();
     if (reproductions.isEmpty()) {

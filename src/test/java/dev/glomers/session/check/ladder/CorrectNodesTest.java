@@ -82,10 +82,7 @@ class CorrectNodesTest {
     Ladder ladder = new Ladder(part, /* isSimulated= */ false, /* canBePreempted= */ false);
     for (Trial trial : ladder.small()) {
       Simulation shortRun =
-          new FactoryNodes(node.nodes())
-              .simulation(part, trial.test())
-              .recovering(ShortRun.RECOVERY)
-              .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS);
+          ShortRun.shorten(new FactoryNodes(node.nodes()).simulation(part, trial.test()));
       for (int offset = 0; offset < Suite.choose(1, 1, 8); offset++) {
         Run run = shortRun.run(trial.seed() + offset);
         assertThat(BusyMachine.hasWrongData(run))

@@ -65,10 +65,16 @@ public record FactoryNodes(NodeFactory factory, boolean capsRate)
     }
     try (TrialRunner runner = new TrialRunner(spec, part, nodes)) {
       FailureExplainer explainer = new FailureExplainer(part, runner, files);
-      return new LadderClimb(
-              part, runner, TrialSchedule.onDemand(runner), explainer, searchOf(runner))
-          .climb();
+      return climb(part, runner, TrialSchedule.onDemand(runner), explainer);
     }
+  }
+
+  /** Takes the nodes of a runner up the ladder of a part. */
+  static PartResult climb(
+      Part part, TrialRunner runner, TrialSchedule schedule, FailureExplainer explainer)
+      throws IOException {
+    LadderClimb climb = new LadderClimb(part, runner, schedule, explainer, searchOf(runner));
+    return climb.toResult(climb.runTests());
   }
 
   /** Returns the command's search, with fewer official seeds unless the suite is exhaustive. */

@@ -95,7 +95,7 @@ class OfficialRunTest {
           };
       FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
       FailureExplainer explainer = new FailureExplainer(part, runner, files);
-      new LadderClimb(part, runner, recording, explainer, FactoryNodes.searchOf(runner)).climb();
+      FactoryNodes.climb(part, runner, recording, explainer);
     }
 
     assertThat(seeds).containsAll(LongStream.rangeClosed(1, 30).boxed().toList());
@@ -152,8 +152,7 @@ class OfficialRunTest {
         TrialRunner simulated = new TrialRunner(spec, part, slow);
         TrialSchedule schedule = TrialSchedule.onDemand(simulated)) {
       FailureExplainer explainer = new FailureExplainer(part, simulated, files);
-      PartResult result =
-          new LadderClimb(part, real, schedule, explainer, FactoryNodes.searchOf(real)).climb();
+      PartResult result = FactoryNodes.climb(part, real, schedule, explainer);
 
       assertThat(FactoryNodes.labelOf(result)).isEqualTo("WEAK");
       assertThat(FactoryNodes.summaryOf(result)).contains("no other run", "slow to catch up");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
@@ -12,20 +13,24 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -157,6 +162,49 @@ class PipeDelaysTest {
     try (TrialRunner runner = runnerOf(nodes, /* seconds= */ 6, rate)) {
       assertFailsOnlyWithDelays(runner);
     }
+  }
+
+  @Tag("long")
+  @ParameterizedTest(name = "a reply after {0} s is {1}")
+  @CsvSource({"6, PASSED", "60, PASSED", "100000, WEAK"})
+  void timeoutInAFurtherSeedIsAWeaknessOnlyIfNoReplyFollows(
+      int seconds, String label, @TempDir Path directory) throws IOException {
+    Map<String, String> settings =
+        Map.of(
+            "glomers.part.time-limit", "4",
+            "glomers.part.rate", "10",
+            "glomers.part.availability", "0");
+    NodesUnderTest.Simulated nodes =
+        (part, test) -> {
+          boolean isFurtherSeed = test.timeLimit() == 4 && test.find(TestOption.JITTER).isPresent();
+          NodeFactory ids = node -> hesitantIds(node.scheduler(), isFurtherSeed ? seconds : 0);
+          return new FactoryNodes(ids, /* capsRate= */ true).simulation(part, test);
+        };
+
+    PartResult result =
+        FactoryNodes.check(TestSpec.of("2").properties(settings).build(), nodes, directory);
+
+    assertThat(FactoryNodes.labelOf(result)).as("%s", result.finding()).isEqualTo(label);
+  }
+
+  record Generate() {}
+
+  record GenerateOk(String id) {}
+
+  /** A node that delays its reply to its second request. */
+  private static Challenge hesitantIds(Scheduler scheduler, int seconds) {
+    AtomicInteger count = new AtomicInteger();
+    return (cluster, on) ->
+        on.request(
+            Generate.class,
+            request -> {
+              int number = count.incrementAndGet();
+              NonBlockingFuture<GenerateOk> reply = new NonBlockingFuture<>();
+              scheduler.after(
+                  Duration.ofSeconds(number == 2 ? seconds : 0),
+                  () -> reply.complete(new GenerateOk(cluster.index() + "-" + number)));
+              return reply;
+            });
   }
 
   @Test

@@ -219,10 +219,7 @@ class RepetitionsTest {
       FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
       FailureExplainer explainer = new FailureExplainer(part, runner, files);
 
-      PartResult result =
-          new LadderClimb(
-                  part, runner, withOfficialRunBeside, explainer, FactoryNodes.searchOf(runner))
-              .climb();
+      PartResult result = FactoryNodes.climb(part, runner, withOfficialRunBeside, explainer);
 
       assertThat(summaryOf(result)).startsWith("the official test fails");
     }

@@ -25,7 +25,7 @@ public final class Ladder {
   private static final int TINY_NODE_COUNT = 2;
   private static final int LARGE_NODE_COUNT = 15;
   private static final double TINY_RATE = 10;
-  private static final double SMALL_RATE = 100;
+  static final double SMALL_RATE = 100;
 
   /** A random fault often misses, and a store is not always stale, so each gets several seeds. */
   static final int SEEDS = 3;
@@ -129,10 +129,8 @@ public final class Ladder {
   /** Returns the tests that come before the official tests. The first has at most two nodes. */
   List<Trial> small() {
     OfficialTest last = lastOfficialTest();
-    OfficialTest tiny = tiny().test();
-    int tinyNodeCount = Math.min(tiny.nodeCount(), TINY_NODE_COUNT);
     Set<Trial> trials = new LinkedHashSet<>();
-    trials.add(Trial.small(tiny.but().nodeCount(tinyNodeCount).build(), 1));
+    trials.add(smallest());
     trials.add(tiny());
     trials.add(brief());
     if (!last.nemesis().isEmpty()) {
@@ -181,10 +179,10 @@ public final class Ladder {
     return Trial.small(brief.but().rate(Math.min(brief.rate(), TINY_RATE)).build(), 1);
   }
 
-  /** Returns the test that a {@link SmokeTest} cuts short. */
-  OfficialTest smoke() {
+  /** Returns the {@link #tiny} test with at most two nodes. */
+  Trial smallest() {
     int nodeCount = Math.min(brief.nodeCount(), TINY_NODE_COUNT);
-    return brief.but().nodeCount(nodeCount).rate(SMALL_RATE).latency(0).build();
+    return tiny().withTest(tiny().test().but().nodeCount(nodeCount).build());
   }
 
   /** Returns the small test whose figures predict those of the official test. */

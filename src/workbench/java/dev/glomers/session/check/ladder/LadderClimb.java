@@ -7,6 +7,7 @@ import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
@@ -79,36 +80,67 @@ public final class LadderClimb {
 
     @Override
     public PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException {
+      return test(spec, part, nodes, /* isSerial= */ false);
+    }
+
+    /** Starts anew with one cluster at a time if the clusters turn out to disturb each other. */
+    private PartResult test(TestSpec spec, Part part, NodesUnderTest nodes, boolean isSerial)
+        throws IOException {
       ProvisionalEvidence evidence = new ProvisionalEvidence(part, System.err::println);
       try (TrialRunner trials = new TrialRunner(spec, part, nodes);
           TrialSchedule schedule =
               trials.isSimulated()
                   ? TrialSchedule.onDemand(trials)
-                  : new OverlappingSchedule(trials, evidence)) {
+                  : new OverlappingSchedule(trials, evidence, isSerial)) {
         Search search = new Search(trials.ladder(), trials.searchBudget(), searchTime);
-        return new LadderClimb(
-                part, trials, schedule, new FailureExplainer(part, trials, files), search)
-            .climb();
+        LadderClimb climb =
+            new LadderClimb(
+                part, trials, schedule, new FailureExplainer(part, trials, files), search);
+        Optional<Outcome> failure = climb.runTests();
+        if (isSerial || !climb.wasDisturbed(failure)) {
+          return climb.toResult(failure);
+        }
       }
+      Notice.print(
+          "%s: the nodes fail beside other clusters, but not alone, so one cluster runs at a time. The check is faster if the nodes use no fixed port, and keep their files in $TMPDIR."
+              .formatted(part));
+      return test(spec, part, nodes, /* isSerial= */ true);
     }
   }
 
   /**
-   * Returns the result of the part.
+   * Runs the tests, and returns the run that fails the part. No test is running afterwards.
    *
    * @throws UserError if a test that is no harder than the official test allows no verdict
    */
-  PartResult climb() throws IOException {
-    Optional<Outcome> failure;
+  Optional<Outcome> runTests() throws IOException {
     try {
-      failure = runner.progress().showDuring(part.name(), this::findFailure);
+      return runner.progress().showDuring(part.name(), this::findFailure);
     } catch (UserError noVerdict) {
       Tasks.throwIfCanceled();
-      failure = Optional.of(endRunsAndFindWrongData().orElseThrow(() -> noVerdict));
+      return Optional.of(endRunsAndFindWrongData().orElseThrow(() -> noVerdict));
+    } finally {
+      planner.endRemainingTrials();
     }
-    return failure.isPresent()
-        ? result.toFailure(failure.get())
-        : result.toPass(official, search.describe());
+  }
+
+  /** Returns whether other clusters may have caused the failure, or else an unconfirmed run. */
+  private boolean wasDisturbed(Optional<Outcome> failure) throws IOException {
+    // A failure that lateness can cause is already that of a cluster that has run alone.
+    Optional<Outcome> suspect =
+        failure.isPresent()
+            ? failure.filter(each -> each.isIncorrect() && !BusyMachine.couldCause(each.run()))
+            : unconfirmedRuns.list().stream().findFirst();
+    return suspect.isPresent() && runner.mayBeDisturbed(suspect.get());
+  }
+
+  /** Returns the result of the part, given the failure that its tests have found. */
+  PartResult toResult(Optional<Outcome> failure) throws IOException {
+    if (failure.isEmpty()) {
+      return result.toPass(official, search.describe());
+    }
+    runner.requireStartedProgram(failure.get());
+    return result.toFailure(failure.get());
   }
 
   private Optional<Outcome> findFailure() throws IOException {
@@ -196,7 +228,8 @@ public final class LadderClimb {
 
   /**
    * Runs further seeds of the official test. Limits and advice describe a typical run, and not the
-   * worst of many, so only a broken rule and wrong or missing data count here.
+   * worst of many, so only a broken rule, wrong or missing data, and a request that never gets a
+   * reply count here.
    */
   private Optional<Outcome> searchOfficialSeeds() throws IOException {
     search.beginOfficialSeeds();
@@ -210,6 +243,10 @@ public final class LadderClimb {
           return Optional.of(outcome);
         }
         result.noteWeakness(outcome.withOnly(UnconfirmedRuns::isWrongOrMissingData));
+        Outcome timeouts = outcome.withOnly(CommonAnomalies.TIMEOUTS::matches);
+        if (!result.withoutKnownWeaknesses(timeouts).valid() && runner.hasStuckRequest(timeouts)) {
+          result.noteWeakness(timeouts);
+        }
       }
     } catch (UserError e) {
       result.noteNoVerdict("a further seed of the official test", e);

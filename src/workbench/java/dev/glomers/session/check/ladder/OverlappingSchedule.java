@@ -42,16 +42,23 @@ final class OverlappingSchedule implements TrialSchedule {
 
   private final Map<Trial, Attempts> attemptsByTrial = new LinkedHashMap<>();
   private final Set<Trial> trialsWithoutShortRun = new HashSet<>();
-  private TestPool pool = new TestPool();
+  private TestPool pool;
 
-  OverlappingSchedule(TrialRunner runner, ProvisionalEvidence evidence) {
+  /** Whether the clusters disturb each other, so that only the awaited trial may run. */
+  private final boolean isSerial;
+
+  OverlappingSchedule(TrialRunner runner, ProvisionalEvidence evidence, boolean isSerial) {
+    this.isSerial = isSerial;
+    pool = new TestPool(isSerial);
     this.runner = runner;
     this.evidence = evidence;
   }
 
   @Override
   public void announce(List<Trial> trials) {
-    trials.forEach(trial -> attemptsByTrial.computeIfAbsent(trial, Attempts::new));
+    if (!isSerial) {
+      trials.forEach(trial -> attemptsByTrial.computeIfAbsent(trial, Attempts::new));
+    }
   }
 
   @Override
@@ -65,7 +72,6 @@ final class OverlappingSchedule implements TrialSchedule {
     Outcome outcome =
         runner.ladder().limitsLatency(trial) ? runAlone(trial) : runBesideOthers(trial);
     attemptsByTrial.remove(trial); // A long search would otherwise keep every run.
-    runner.requireStartedProgram(outcome);
     return outcome;
   }
 
@@ -114,7 +120,7 @@ final class OverlappingSchedule implements TrialSchedule {
             .toList();
     unfinished.forEach(attemptsByTrial::remove);
     pool.close();
-    pool = new TestPool();
+    pool = new TestPool(isSerial);
 
     Outcome outcome = runner.run(trial, Trace.NONE);
     Optional<String> excuse = BusyMachine.blame(outcome.run(), outcome.sweep().limits());

@@ -75,7 +75,12 @@ record RandomIds(Outcome official, IdSpace space) {
             .without(anomaly -> true)
             .with(UniqueIdsChecker.SMALL_ID_SPACE.toAnomaly(space));
     return new Outcome(
-        official.trial(), official.sweep(), run, official.transcript(), Optional.empty());
+        official.trial(),
+        official.sweep(),
+        run,
+        official.transcript(),
+        official.unanswered(),
+        Optional.empty());
   }
 
   private static History historyOf(Outcome outcome) {

@@ -4,6 +4,7 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.workload.Gravity;
@@ -24,7 +25,7 @@ final class ShortRun implements Trace {
   static final Duration RECOVERY = Duration.ofSeconds(1);
 
   /** Kafka's final polls would otherwise give a missing message ten more seconds. */
-  static final Duration MAX_FINAL_OPERATIONS = Duration.ofSeconds(2);
+  private static final Duration MAX_FINAL_OPERATIONS = Duration.ofSeconds(2);
 
   /** A phase that takes longer than this is waiting for a timeout. */
   private static final Duration MAX_PHASE = Duration.ofSeconds(4);
@@ -33,6 +34,11 @@ final class ShortRun implements Trace {
 
   /** The real time at which the present phase began, or 0 while the nodes are starting. */
   private volatile long phaseStartNanos;
+
+  /** Cuts the recovery and the final operations of a simulation short. */
+  static Simulation shorten(Simulation simulation) {
+    return simulation.recovering(RECOVERY).limitingFinalOperations(MAX_FINAL_OPERATIONS);
+  }
 
   @Override
   public void phase(long timeNanos, String name) {
@@ -74,7 +80,7 @@ final class ShortRun implements Trace {
   }
 
   /** An unsolved starter refuses its requests in this way, and no recovery adds a handler. */
-  private static boolean lacksHandler(Run run) {
+  static boolean lacksHandler(Run run) {
     return run.gravestAnomaly().evidence().operations().stream()
         .anyMatch(operation -> operation.failedWith(ErrorCode.NOT_SUPPORTED));
   }

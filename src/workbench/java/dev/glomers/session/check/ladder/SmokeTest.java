@@ -5,21 +5,19 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.TestPool;
+import dev.glomers.session.TestPool.Repeatable;
 import dev.glomers.session.TestRunner;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
 /**
@@ -37,49 +35,45 @@ final class SmokeTest {
     try (TestPool pool = new TestPool();
         Progress progress = Progress.start("earlier passes")) {
       progress.show("repeating a short test");
-      Map<Part, Future<Boolean>> results = new HashMap<>();
+      Map<Part, Repeatable<Boolean>> results = new HashMap<>();
       nodesByPart.forEach(
           (part, nodes) -> {
-            OfficialTest test = new Ladder(part).smoke();
-            results.put(part, pool.submit(test, listener -> passes(nodes, part, listener)));
+            OfficialTest test = testOf(new Ladder(part));
+            results.put(
+                part,
+                pool.submitRepeatable(
+                    test,
+                    listener -> fails(nodes, part, listener),
+                    fails -> fails && nodesByPart.size() > 1));
           });
-      Set<Part> failing = new HashSet<>();
-      for (Map.Entry<Part, Future<Boolean>> result : results.entrySet()) {
-        if (!Tasks.await(result.getValue())) {
-          failing.add(result.getKey());
-        }
-      }
-      return failing;
+      return Set.copyOf(TestPool.awaitKeys(results, fails -> fails));
     }
   }
 
+  private static OfficialTest testOf(Ladder ladder) {
+    return ladder.smallest().test().but().rate(Ladder.SMALL_RATE).latency(0).build();
+  }
+
   /** Correct nodes may need the official number of nodes, or the whole time to recover. */
-  private static boolean passes(NodesUnderTest nodes, Part part, Trace listener)
+  private static boolean fails(NodesUnderTest nodes, Part part, Trace listener)
       throws IOException {
     Ladder ladder = new Ladder(part);
     try {
       Run quick =
-          runnerOf(
-                  nodes,
-                  part,
-                  simulation ->
-                      simulation
-                          .limitingMainPhase(MAIN_PHASE)
-                          .recovering(ShortRun.RECOVERY)
-                          .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS))
-              .run(ladder.smoke(), /* seed= */ 1, listener);
+          runnerOf(nodes, part, each -> ShortRun.shorten(each).limitingMainPhase(MAIN_PHASE))
+              .run(testOf(ladder), /* seed= */ 1, listener);
       Trial tiny = ladder.tiny();
-      return breaksNoRule(quick)
-          || breaksNoRule(
+      return breaksRule(quick)
+          && breaksRule(
               runnerOf(nodes, part, UnaryOperator.identity())
                   .run(tiny.test(), tiny.seed(), listener));
     } catch (UserError noVerdict) {
-      return false;
+      return true;
     }
   }
 
-  private static boolean breaksNoRule(Run run) {
-    return run.without(Anomaly::isWeakness).valid();
+  private static boolean breaksRule(Run run) {
+    return !run.without(Anomaly::isWeakness).valid();
   }
 
   /** Returns a runner of short tests, for simulated nodes or real processes. */

@@ -67,16 +67,15 @@ record Trial(TrialKind kind, String description, OfficialTest test, long seed) {
    * The finished run of a trial.
    *
    * @param sweep holds this run alone, and knows whether the part's limits apply to it
+   * @param unanswered has watched this run
    */
   record Outcome(
-      Trial trial, Sweep sweep, Run run, Transcript transcript, Optional<RealRun> realRun) {
-    /** Adds a run to an empty sweep, and returns the outcome. */
-    static Outcome of(
-        Trial trial, Sweep sweep, Run run, Transcript transcript, Optional<RealRun> realRun) {
-      sweep.add(run);
-      return new Outcome(trial, sweep, run, transcript, realRun);
-    }
-
+      Trial trial,
+      Sweep sweep,
+      Run run,
+      Transcript transcript,
+      UnansweredRequests unanswered,
+      Optional<RealRun> realRun) {
     /** Returns the verdict by the rules of the challenge, which tolerate a weakness. */
     Verdict verdict() {
       return sweep.verdictOf(run.without(Anomaly::isWeakness));
@@ -103,7 +102,8 @@ record Trial(TrialKind kind, String description, OfficialTest test, long seed) {
 
     /** Returns a copy whose run has only the anomalies that a predicate selects. */
     Outcome withOnly(Predicate<Anomaly> isKept) {
-      return new Outcome(trial, sweep, run.without(isKept.negate()), transcript, realRun);
+      return new Outcome(
+          trial, sweep, run.without(isKept.negate()), transcript, unanswered, realRun);
     }
 
     boolean hasMessageTo(String dest) {

@@ -12,6 +12,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.check.ladder.Trial.Outcome;
 import dev.glomers.session.check.ladder.Trial.RealRun;
+import dev.glomers.session.nodes.Interference;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.nodes.SimulatedBeans;
 import dev.glomers.simulation.Run;
@@ -27,6 +28,7 @@ import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
+import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
@@ -180,14 +182,7 @@ final class TrialRunner implements AutoCloseable {
 
   /** Runs a trial of real processes as a {@link ShortRun}. */
   Outcome runShort(Trial trial, Trace listener) throws IOException {
-    Outcome outcome =
-        run(
-            trial,
-            listener,
-            simulation ->
-                simulation
-                    .recovering(ShortRun.RECOVERY)
-                    .limitingFinalOperations(ShortRun.MAX_FINAL_OPERATIONS));
+    Outcome outcome = run(trial, listener, ShortRun::shorten);
     unconfirmedRuns.addShortRun(outcome);
     return outcome;
   }
@@ -222,7 +217,8 @@ final class TrialRunner implements AutoCloseable {
       return judgeStorm(trial, listener);
     }
     Optional<Trial> undelayed = judge.withoutPipeDelays(trial, run, transcript);
-    if (undelayed.isPresent() && !isStuck(trial, run, unanswered)) {
+    Predicate<Operation> mustSucceed = each -> each.isFinal() || trial.test().share() > 0;
+    if (undelayed.isPresent() && !isStuck(trial, run, unanswered, mustSucceed)) {
       return runSimulated(undelayed.get(), listener, mayEndEarly);
     }
     if (run.endedEarlyAt().isPresent()) {
@@ -236,27 +232,31 @@ final class TrialRunner implements AutoCloseable {
       }
       // The nodes depend on something that no seed controls, so only this run has their failure.
     }
-    return Outcome.of(
-        trial,
-        newSweep(trial.test()),
-        judge.judge(trial, run, transcript),
-        transcript,
-        Optional.empty());
+    return toOutcome(trial, judge.judge(trial, run, transcript), transcript, unanswered);
+  }
+
+  /** Returns whether a request that has timed out in a run never gets a reply. */
+  boolean hasStuckRequest(Outcome outcome) {
+    return isStuck(outcome.trial(), outcome.run(), outcome.unanswered(), operation -> true);
   }
 
   /**
-   * Distinguishes stuck requests from slow ones, among the types whose failures have made a run
-   * invalid. A slow request gets its reply if the same run has a much longer recovery.
+   * Distinguishes stuck requests from slow ones, among the types of some operations that have timed
+   * out. A slow request gets its reply if the same run has a much longer recovery. Real processes
+   * cannot repeat a run, so they have to reply within its usual recovery.
    */
-  private boolean isStuck(Trial trial, Run run, UnansweredRequests unanswered) {
+  private boolean isStuck(
+      Trial trial, Run run, UnansweredRequests unanswered, Predicate<Operation> isRelevant) {
     List<String> failedTypes =
         run.history().orElseThrow().operations().stream()
             .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
-            .filter(operation -> operation.isFinal() || trial.test().share() > 0)
+            .filter(isRelevant)
             .map(Operation::failedRequestType)
             .toList();
     if (!unanswered.hasAnyOf(failedTypes)) {
       return false;
+    } else if (!isSimulated()) {
+      return true;
     }
     OfficialTest patient = trial.test().but().with(TestOption.RECOVERY, PATIENT_SECONDS).build();
     UnansweredRequests stillUnanswered = new UnansweredRequests();
@@ -285,8 +285,14 @@ final class TrialRunner implements AutoCloseable {
   }
 
   private Outcome toOutcome(Trial trial, StormProbe probe, Run run) {
-    Trial probed = trial.withTest(probe.test);
-    return Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
+    return toOutcome(trial.withTest(probe.test), run, probe.transcript, new UnansweredRequests());
+  }
+
+  private Outcome toOutcome(
+      Trial trial, Run run, Transcript transcript, UnansweredRequests unanswered) {
+    Sweep sweep = newSweep(trial.test());
+    sweep.add(run);
+    return new Outcome(trial, sweep, run, transcript, unanswered, Optional.empty());
   }
 
   /** Returns the weakness that a trial has found if the nodes exchange messages without a pause. */
@@ -306,8 +312,7 @@ final class TrialRunner implements AutoCloseable {
       Optional<Run> pileUp =
           StormProbe.findMultiplyingTimers(simulationOf(trial.test()), trial.seed());
       if (pileUp.isPresent()) {
-        return Outcome.of(
-            trial, newSweep(trial.test()), pileUp.get(), new Transcript(), Optional.empty());
+        return toOutcome(trial, pileUp.get(), new Transcript(), new UnansweredRequests());
       }
     }
     if (busyLoop.isEmpty()) {
@@ -376,6 +381,7 @@ final class TrialRunner implements AutoCloseable {
       Trace listener)
       throws IOException {
     Transcript transcript = new Transcript();
+    UnansweredRequests unanswered = new UnansweredRequests();
     Sweep sweep = newSweep(trial.test());
     Trace trace = Trace.all(transcript, listener, floodWarning.watchRun(trial.test().nodeCount()));
     Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
@@ -386,13 +392,14 @@ final class TrialRunner implements AutoCloseable {
       run =
           processes
               .runner(adjustment, logs::tee)
-              .run(trial.test(), trial.seed(), Trace.all(trace, recording.trace()));
+              .run(trial.test(), trial.seed(), Trace.all(trace, unanswered, recording.trace()));
     }
     Run judged = judge.judge(trial, run, transcript);
+    sweep.add(judged);
 
+    RealRun realRun = new RealRun(recording, logDirectory);
     Outcome outcome =
-        Outcome.of(
-            trial, sweep, judged, transcript, Optional.of(new RealRun(recording, logDirectory)));
+        new Outcome(trial, sweep, judged, transcript, unanswered, Optional.of(realRun));
     if (judged.valid() && !outcome.hasFailed()) {
       Directories.deleteTree(logDirectory); // No report will need these logs.
     }
@@ -416,17 +423,38 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /**
+   * Returns whether a run may have its anomalies only because of the clusters beside it. All other
+   * runs must have ended.
+   */
+  boolean mayBeDisturbed(Outcome outcome) throws IOException {
+    if (!(nodes instanceof NodesUnderTest.Real real) || ShortRun.lacksHandler(outcome.run())) {
+      return false;
+    }
+    Interference interference = new Interference(real, outcome.trial().test());
+    try {
+      // A single run settles the common case of a bug that every test shows.
+      boolean isOwnBug =
+          ShortRun.isCertainFailure(outcome) && interference.recursAlone(outcome.run());
+      return !isOwnBug && interference.exists();
+    } catch (UserError noVerdict) {
+      Tasks.throwIfCanceled();
+      return false;
+    }
+  }
+
+  /**
    * Checks that a run of real processes says something about the nodes.
    *
    * @throws BuildFailure if the program has exited at its start, and does so without any input too
    */
   void requireStartedProgram(Outcome outcome) throws IOException {
     Run run = outcome.run();
-    if (run.operations() == 0
+    if (nodes instanceof NodesUnderTest.Real processes
+        && run.operations() == 0
         && !run.valid()
         && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
         && exited.exitStatus() != 0
-        && ((NodesUnderTest.Real) nodes).exitsWithoutInput()) {
+        && processes.exitsWithoutInput()) {
       String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
       throw new BuildFailure(
           "the program cannot start, whatever it receives. %s. %s"
