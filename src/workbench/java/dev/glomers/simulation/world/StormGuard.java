@@ -7,9 +7,9 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
-import java.util.List;
 import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
 import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
+import java.util.List;
 
 /**
  * Ends a run whose nodes flood each other, with the anomaly {@code storm}.
@@ -133,7 +133,9 @@ public final class StormGuard {
   private void checkRate() {
     long messagesInSecond = network.serverMessageCount() - messagesBeforeSecond;
     if (Math.max(messagesInSecond, eventsInSecond) > maxPerSecond) {
-      throw storm(new Evidence.Text("the nodes handled more than " + maxPerSecond + " events in one second"));
+      throw storm(
+          new Evidence.Text(
+              "the nodes handled more than " + maxPerSecond + " events in one second"));
     }
     long currentSecond = clock.nowNanos() / NANOS_PER_SECOND;
     if (currentSecond != second) {

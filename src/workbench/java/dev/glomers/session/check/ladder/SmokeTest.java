@@ -55,8 +55,7 @@ final class SmokeTest {
   }
 
   /** Correct nodes may need the official number of nodes, or the whole time to recover. */
-  private static boolean fails(NodesUnderTest nodes, Part part, Trace listener)
-      throws IOException {
+  private static boolean fails(NodesUnderTest nodes, Part part, Trace listener) throws IOException {
     Ladder ladder = new Ladder(part);
     try {
       Run quick =
