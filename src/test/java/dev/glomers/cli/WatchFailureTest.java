@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the diagrams that the server of {@code glomers watch} sends for a failed run. */
 class WatchFailureTest extends WatchServerFixture {
@@ -31,6 +33,18 @@ class WatchFailureTest extends WatchServerFixture {
     assertThat(diagramsOf(run))
         .noneMatch(diagram -> diagram.get("isOfAnotherRun").asBoolean())
         .anyMatch(diagram -> svgOf(diagram).contains("LocalBroadcast.java:"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, after it had received",
+    "3.05, and so never received",
+    "2.9, and so never received"
+  })
+  void killOfTheReceiverOfAValueIsNamed(String seconds, String effect) {
+    String flooding = "part=3b&solution=textbook&node-count=2&time-limit=2&latency=100&recovery=1";
+    List<JsonNode> run = run(flooding + interventions(seconds + " kill n1"));
+    assertThat(svgOf(diagramsOf(run).get(0))).contains("n1 was killed at", effect);
   }
 
   @Test

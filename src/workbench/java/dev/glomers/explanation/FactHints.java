@@ -90,6 +90,11 @@ final class FactHints {
           when(
               shows(Symptom.LOSS, Symptom.OMISSION, Symptom.COLLISION),
               "A kill erases a node's memory. Store data durably before you reply.");
+      case RECEIVER_KILLED ->
+          when(
+              shows(Symptom.LOSS, Symptom.OMISSION),
+              "A killed node loses its memory, and misses messages. After its restart, it must"
+                  + " catch up from its peers.");
       case NO_COMMUNICATION ->
           shows(Symptom.COLLISION)
               ? Optional.of(

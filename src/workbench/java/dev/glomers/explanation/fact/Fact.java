@@ -35,6 +35,9 @@ public record Fact(
     /** A node acknowledged a request, and was killed before the failing operation. */
     KILLED,
 
+    /** A kill made the failing node forget or miss another node's value. */
+    RECEIVER_KILLED,
+
     /** The nodes sent no message to each other or to a store. */
     NO_COMMUNICATION,
 

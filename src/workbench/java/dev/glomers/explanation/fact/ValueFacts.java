@@ -14,6 +14,8 @@ import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Checks the facts about the value that an anomaly is about: where it came from, and went to. */
@@ -90,6 +92,14 @@ final class ValueFacts {
     }
     Call source = path.source().orElseThrow();
     Optional<RecordedMessage> arrival = findArrival(source, target);
+    Optional<Fact> kill =
+        arrival
+            .or(() -> findMissedWhileDown(target))
+            .flatMap(lost -> findKillOfReceiver(lost, target));
+    // The kill of the node that acknowledged the value is a fact of its own.
+    if (kill.isPresent() && !source.node().equals(target.node())) {
+      return List.of(kill.get());
+    }
     if (arrival.isPresent() && cameBehindFinalCall(source, target)) {
       String sentence =
           "%s was still catching up: no message had brought it %s before the %s began."
@@ -108,6 +118,46 @@ final class ValueFacts {
             findMissingDelivery(source, target, deliveries))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /**
+   * Finds the last message with the value for a node, if a kill may have kept it from arriving. The
+   * network drops a message to a dead node, but a kill discards the messages in flight without an
+   * event.
+   */
+  private Optional<RecordedMessage> findMissedWhileDown(Call target) {
+    return path.carriers().stream()
+        .filter(message -> message.dest().equals(target.node()) && target.endsAfter(message))
+        .reduce((earlier, later) -> later)
+        .filter(message -> message.access().isEmpty() && path.isCertainIn(message))
+        .filter(
+            message -> !message.hasArrived() && message.dropReason().orElse("dead").equals("dead"));
+  }
+
+  /**
+   * Finds the kill that made a node forget or miss a message, if no copy of the value came later.
+   */
+  private Optional<Fact> findKillOfReceiver(RecordedMessage lost, Call target) {
+    long sinceNanos =
+        path.arrivalsFor(target).stream()
+            .mapToLong(RecordedMessage::arrivedNanos)
+            .reduce(lost.sentNanos(), Math::max);
+    LongStream kills =
+        focus.run().transcript().transitions().stream()
+            .filter(kill -> kill.name().equals("killed") && kill.node().equals(target.node()))
+            .mapToLong(Transcript.Transition::timeNanos);
+    OptionalLong killNanos =
+        lost.wasDropped()
+            ? kills.filter(nanos -> nanos <= lost.droppedNanos()).max()
+            : kills.filter(nanos -> nanos >= sinceNanos && nanos < target.endNanos()).min();
+    if (killNanos.isEmpty()) {
+      return Optional.empty();
+    }
+    String effect = lost.hasArrived() ? "after it had" : "and so never";
+    String sentence =
+        "%s was killed at %s, %s received this %s."
+            .formatted(target.node(), Phrases.time(killNanos.getAsLong()), effect, lost.type());
+    return Optional.of(Fact.of(Kind.RECEIVER_KILLED, sentence, lost));
   }
 
   /**
