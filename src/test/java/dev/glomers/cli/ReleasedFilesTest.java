@@ -309,6 +309,9 @@ class ReleasedFilesTest extends WatchServerFixture {
   @Test
   void sweepLineStillHasAllReleasedFields() throws IOException {
     Set<String> current = sweepFields(replay(Released.DIRECTORY.resolve("18dad6b/failure.json")));
+    // That failure loses its only value, and so has no latency.
+    current.addAll(
+        sweepFields(replay(Released.DIRECTORY.resolve("f265e54/failure-solution.json"))));
     for (Path sample : failedSweeps()) {
       for (JsonNode run : parse(Files.readAllLines(sample))) {
         assertThat(current).containsAll(sweepFields(run));

@@ -177,9 +177,11 @@ public record Run(
       return Figures.NONE;
     }
     Map<Figure, Double> measured = new EnumMap<>(Figure.class);
-    measured.put(Figure.MSGS_PER_OP, serverMessagesPerOperation());
-    measured.put(Figure.ALL_MSGS_PER_OP, messagesPerOperation());
-    measured.put(Figure.AVAILABILITY, availability);
+    if (operations > 0) {
+      measured.put(Figure.MSGS_PER_OP, serverMessagesPerOperation());
+      measured.put(Figure.ALL_MSGS_PER_OP, messagesPerOperation());
+      measured.put(Figure.AVAILABILITY, availability);
+    }
     latency.ifPresent(
         quantiles -> {
           measured.put(Figure.LATENCY_MEDIAN, quantiles.p50Nanos() / 1e6);

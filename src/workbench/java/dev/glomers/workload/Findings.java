@@ -18,7 +18,8 @@ import java.util.function.Predicate;
  * All anomalies are counted, but only the first few of each kind are kept with their evidence.
  */
 public final class Findings {
-  private static final int MAX_KEPT_PER_GROUP = 8;
+  /** A list of anomalies that is at least this long may be incomplete. */
+  public static final int MAX_KEPT_PER_GROUP = 8;
 
   /**
    * The anomalies that share one limit on how many are kept. Anomalies that Maelstrom finds have a
@@ -132,7 +133,8 @@ public final class Findings {
 
   /**
    * Sets the latency that is compared with the test's latency limits, such as the time for a
-   * broadcast to reach all nodes. If it is empty, the limits apply to the latency of operations.
+   * broadcast to reach all nodes. If it is empty, the limits apply to the latency of operations,
+   * unless the workload {@linkplain Workload#hasOwnLatency has its own measure}.
    */
   public void setLatency(Optional<Latency> workloadLatency) {
     latency = workloadLatency;

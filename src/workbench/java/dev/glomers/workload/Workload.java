@@ -129,6 +129,14 @@ public interface Workload {
   }
 
   /**
+   * Returns whether only the checker measures the latency. A run that the checker could not measure
+   * then has no latency, because that of the operations is another quantity.
+   */
+  default boolean hasOwnLatency() {
+    return false;
+  }
+
+  /**
    * Returns whether the workload has final operations. If it has none, Maelstrom ends its run at
    * the time limit without ending the faults.
    */

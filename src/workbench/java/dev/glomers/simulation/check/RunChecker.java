@@ -163,7 +163,9 @@ public final class RunChecker {
         List.copyOf(anomalies),
         skippedChecks(workload, liveness),
         figures(workload),
-        workload.latency().or(stats::latency),
+        clients.workload().hasOwnLatency()
+            ? workload.latency()
+            : workload.latency().or(stats::latency),
         stats.operationCount(),
         stats.availability(),
         maelstrom);

@@ -122,7 +122,9 @@ public final class CounterChecker implements Checker {
     checkSomeAddHadAnEffect(allAdds, findings);
     if (growOnly) {
       checkMonotonicReads(reads, findings);
-      findings.addFigure("worst-lag-ms", worstLagNanos(adds, reads) / NANOS_PER_MILLI);
+      if (!reads.isEmpty() && !adds.isEmpty()) {
+        findings.addFigure("worst-lag-ms", worstLagNanos(adds, reads) / NANOS_PER_MILLI);
+      }
     }
     findings.addFigure("sum", sums.certainSum());
     findings.addFigure("adds", adds.size());

@@ -145,7 +145,9 @@ final class KafkaChecker implements Checker {
   }
 
   private void addFigures(KafkaHistory history) {
-    findings.addFigure("worst-lag-ms", RealtimeLag.worstNanos(history) / 1_000_000);
+    if (history.assignsAndPolls().stream().anyMatch(each -> each.result() instanceof PollReply)) {
+      findings.addFigure("worst-lag-ms", RealtimeLag.worstNanos(history) / 1_000_000);
+    }
     findings.addFigure("keys", history.logs().size());
     findings.addFigure("sends", history.acknowledgedSendCount());
     findings.addFigure(
