@@ -86,6 +86,7 @@ class MaelstromCommandIT {
     Result result = glomers(Map.of("GLOMERS_PART_LIMIT_MSGS_PER_OP", "0.5"), "maelstrom", "1");
     assertThat(result.out()).contains("over the limit");
     assertThat(result.err()).contains("0.98 msgs/op, limit 0.5");
+    assertThat(directory.resolve("store/test/1/verdict.txt")).hasContent("over the limit");
     assertThat(result.status()).isEqualTo(1);
   }
 

@@ -63,6 +63,21 @@ class StoreServerTest {
             row -> assertThat(row).contains(">unknown<", "T120000.000%2B0900"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "report.html, '<title>3e-broadcast, seed -7: %s</title>', over the limit, failed",
+    "report.html, '<title>3e-broadcast, seed 7: %s</title>', no verdict, undecided",
+    "report.html, '<title>3e-broadcast, seed 7: %s</title>', inconclusive, undecided",
+    "report.html, '<title>3e-broadcast, seed 7: %s</title>', valid, valid",
+    "verdict.txt, %s, over the goal, failed"
+  })
+  void verdictOfTheCommandOutranksTheResults(
+      String file, String content, String verdict, String style) throws IOException {
+    store(RUN + "/results.edn", "{:a 1,\n :valid? true}\n");
+    store(RUN + "/" + file, content.replace("%s", verdict));
+    assertThat(get("/")).contains("<td class=\"" + style + "\">" + verdict + "<");
+  }
+
   @Test
   void runIsListedWithItsPartAndTheBeginningOfItsFailure() throws IOException {
     String sentence = "n0 lost <b>7</b> & " + "more ".repeat(500);

@@ -27,6 +27,9 @@ import java.util.UUID;
  * </pre>
  */
 public record ResultStore(Path root) {
+  /** The file that {@code glomers maelstrom} adds to a run, which has no report of ours. */
+  public static final String VERDICT_FILE = "verdict.txt";
+
   /** Maelstrom's web server fails if the name of any run's directory has another format. */
   static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSXX", Locale.ROOT);

@@ -51,8 +51,8 @@ final class StorePages {
       th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--rule); text-align: left;
         vertical-align: top; }
       .valid { color: var(--good); }
-      .invalid { color: var(--bad); }
-      .unknown, .incomplete { color: var(--warn); }
+      .failed { color: var(--bad); }
+      .undecided { color: var(--warn); }
       """;
 
   private StorePages() {}
@@ -71,7 +71,7 @@ final class StorePages {
   }
 
   private static String runRow(ResultStore store, StoredRun run) {
-    String verdict = run.readVerdict().name().toLowerCase(Locale.ROOT);
+    String verdict = run.readVerdict();
     Path relative = store.root().relativize(run.directory());
     String files =
         MAIN_FILES.stream()
@@ -80,11 +80,19 @@ final class StorePages {
             .collect(Collectors.joining(" "));
     return "<tr><td class=\"%s\">%s<td>%s<td>%s<td>%s"
         .formatted(
-            verdict,
-            verdict,
+            styleOf(verdict),
+            escape(verdict),
             escape(run.readPart()) + run.readFailure().map(StorePages::failureNote).orElse(""),
             link(relative, TIME_FORMAT.format(run.start())),
             files);
+  }
+
+  private static String styleOf(String verdict) {
+    return switch (verdict) {
+      case "valid" -> "valid";
+      case "invalid", "over the limit", "over the goal" -> "failed";
+      default -> "undecided";
+    };
   }
 
   private static String failureNote(String failure) {

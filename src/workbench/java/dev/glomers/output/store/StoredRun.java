@@ -28,18 +28,16 @@ record StoredRun(String workload, OffsetDateTime start, Path directory) {
   /** Matches the part's name in the title of a report. */
   private static final Pattern PART = Pattern.compile("<title>([^<]+), seed ");
 
+  /** Matches the verdict in the title of a report. */
+  private static final Pattern VERDICT = Pattern.compile("<title>[^<]+, seed -?\\d+: ([^<]+)");
+
+  private static final Pattern FIRST_LINE = Pattern.compile("(.+)");
+
+  /** The verdict on a run that has no results, because it is still running or was interrupted. */
+  private static final String INCOMPLETE = "incomplete";
+
   /** Matches the title of our diagrams, and not that of Maelstrom's file of the same name. */
   private static final Pattern FAILURE = Pattern.compile("class=\"sequence\"[^<]*<title>([^<]+)");
-
-  /** The overall verdict of a run. */
-  enum Verdict {
-    VALID,
-    INVALID,
-    /** The checkers could not decide. */
-    UNKNOWN,
-    /** The run has no results, because it is still running or was interrupted. */
-    INCOMPLETE
-  }
 
   /** Returns the runs of a store, newest first. Links and unrelated files are ignored. */
   static List<StoredRun> allIn(ResultStore store) {
@@ -97,25 +95,35 @@ record StoredRun(String workload, OffsetDateTime start, Path directory) {
   }
 
   /**
+   * Returns the verdict that the run's command has printed. Only a run of Maelstrom itself has no
+   * more than {@code results.edn}, which ignores the limits of a part.
+   */
+  String readVerdict() {
+    return findInHead(RunWriter.REPORT, VERDICT)
+        .or(() -> findInHead(ResultStore.VERDICT_FILE, FIRST_LINE))
+        .orElseGet(this::readValidity);
+  }
+
+  /**
    * Reads the verdict from the last line of {@code results.edn}. Parsing the files would make a
    * list of runs slow, because Maelstrom writes megabytes about some failures.
    */
-  Verdict readVerdict() {
+  private String readValidity() {
     Path results = directory.resolve(RunWriter.RESULTS);
     if (!Files.isRegularFile(results, NOFOLLOW_LINKS)) {
-      return Verdict.INCOMPLETE;
+      return INCOMPLETE;
     }
     try (InputStream in = Files.newInputStream(results)) {
       in.skipNBytes(Math.max(0, Files.size(results) - TAIL_BYTES));
       String tail = new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8).stripTrailing();
       return switch (tail.substring(tail.lastIndexOf('\n') + 1)) {
-        case " :valid? true}" -> Verdict.VALID;
-        case " :valid? false}" -> Verdict.INVALID;
-        case " :valid? :unknown}" -> Verdict.UNKNOWN;
-        default -> Verdict.INCOMPLETE;
+        case " :valid? true}" -> "valid";
+        case " :valid? false}" -> "invalid";
+        case " :valid? :unknown}" -> "unknown";
+        default -> INCOMPLETE;
       };
     } catch (IOException e) {
-      return Verdict.INCOMPLETE;
+      return INCOMPLETE;
     }
   }
 }

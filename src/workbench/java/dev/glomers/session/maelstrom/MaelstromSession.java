@@ -1,6 +1,7 @@
 package dev.glomers.session.maelstrom;
 
 import dev.glomers.output.report.ResultTable;
+import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
@@ -20,6 +21,7 @@ import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.ShellWords;
 import dev.glomers.sweep.ResultRow;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,8 +147,11 @@ public final class MaelstromSession {
       }
       boolean inconclusive =
           partitioned && results.get().valid() && !results.get().partitionsHadEffect();
+      Outcome outcome = evaluate(testCase, results.get(), partitioned);
+      Files.writeString(
+          results.get().store().resolve(ResultStore.VERDICT_FILE), outcome.verdict.label + "\n");
       if (!inconclusive || attempt >= maxAttempts) {
-        return evaluate(testCase, results.get(), partitioned);
+        return outcome;
       }
       Notice.print("the partitions had no effect, so the test runs again");
     }
