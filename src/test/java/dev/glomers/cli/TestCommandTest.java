@@ -51,6 +51,7 @@ class TestCommandTest {
         "--availability lots    | availability: .*total.*lots",
         "--availability NaN     | availability: .*NaN",
         "--availability 1.1     | availability: .*1[.]1",
+        "--do kill              | --do: not an intervention",
         "--color red            | --color",
       })
   void unsupportedOrInvalidOptionIsRejectedWithAReason(

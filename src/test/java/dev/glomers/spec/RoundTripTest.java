@@ -61,6 +61,7 @@ class RoundTripTest {
             .runner(Runner.PROCESSES)
             .program(new UserProgram(Path.of("./node"), UserProgram.Kind.FILE, null, List.of()))
             .modeIf(true, Mode.RUN_TO_END)
+            .interventions(List.of("1.5 kill n0", "2 ask n0 {\"type\":\"it's\"}"))
             .build());
   }
 

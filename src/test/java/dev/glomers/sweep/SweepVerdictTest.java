@@ -11,6 +11,7 @@ import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestCases;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SweepVerdictTest {
@@ -28,6 +29,18 @@ class SweepVerdictTest {
     sweep.add(simulation.run(2));
     assertThat(sweep.toRow().verdict()).isEqualTo("1 valid, 1 inconclusive");
     assertThat(sweep.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void limitsApplyOnlyWhileTheUserHasNotIntervened() {
+    Sweep sweep = new Sweep(TestCases.official("3d-broadcast"));
+
+    sweep.setInterventions(List.of("2 kill n1"));
+    assertThat(sweep.limits()).isEqualTo(Figures.NONE);
+    assertThat(sweep.testCase().replayCommand(1)).contains("--do '2 kill n1'");
+
+    sweep.setInterventions(List.of());
+    assertThat(sweep.limits().values()).isNotEmpty();
   }
 
   @Test

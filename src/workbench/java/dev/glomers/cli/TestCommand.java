@@ -15,6 +15,7 @@ import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,15 @@ final class TestCommand implements Callable<Integer> {
           "The seed that generates the operations and faults. The timing of real processes"
               + " still varies from run to run. Default: a random seed.")
   @Nullable Long seed;
+
+  @InGroup(OptionGroup.RUN)
+  @Option(
+      names = "--do",
+      paramLabel = "<action>",
+      description =
+          "Intervene as in glomers watch, but at a time in seconds after the clients have begun."
+              + " The commands that --watch offers repeat your clicks with this option.")
+  List<String> interventions = List.of();
 
   @InGroup(OptionGroup.RUN)
   @Option(
@@ -144,7 +154,7 @@ final class TestCommand implements Callable<Integer> {
   }
 
   private TestSpec toTest() {
-    TestSpec.Builder test = target.toTest();
+    TestSpec.Builder test = target.toTest().interventions(interventions);
     testOptions.addTo(test);
     nodeNameOptions.addTo(test);
     if (seed != null) {

@@ -14,6 +14,7 @@ import dev.glomers.simulation.fault.Nemesis;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.simulation.network.RandomStreams;
+import dev.glomers.simulation.network.RealClock;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
@@ -25,6 +26,7 @@ import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.simulation.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -92,6 +94,9 @@ final class Execution {
 
   /** The reason why the run is ending early, or null if it is not. */
   private @Nullable EarlyEnd earlyEnd;
+
+  /** The interventions whose times count from the start of the main phase. */
+  private final List<Intervention> deferredInterventions = new ArrayList<>();
 
   private long mainPhaseLimitNanos = Long.MAX_VALUE;
   private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
@@ -194,7 +199,11 @@ final class Execution {
 
   /** Schedules an intervention to take effect after all other events that have the same time. */
   void schedule(Intervention intervention) {
-    clock.at(intervention.timeNanos() + 1, () -> interventions.apply(intervention));
+    if (clock instanceof RealClock) {
+      deferredInterventions.add(intervention);
+    } else {
+      clock.at(intervention.timeNanos() + 1, () -> interventions.apply(intervention));
+    }
   }
 
   /** Applies an intervention as soon as possible. On the real clock, any thread may call this. */
@@ -266,6 +275,8 @@ final class Execution {
     int maxStallMillis = test.find(TestOption.STALLS).orElse(0);
     world.network().stallSenders(maxStallMillis, clock.nowNanos() + timeLimitNanos);
     nemesis.start();
+    deferredInterventions.forEach(
+        each -> clock.after(each.timeNanos(), () -> interventions.apply(each)));
     clients.startMainPhase(timeLimitNanos);
     if (watcher != null) {
       watcher.start();

@@ -35,7 +35,8 @@ import java.util.Optional;
  *       follows the node's ID, that object is sent as the body of a request instead.
  * </ul>
  *
- * @param timeNanos the time since the start of the run
+ * @param timeNanos the time since the start of the run. On the real clock it counts from the start
+ *     of the clients, because processes need a different time to start in each run.
  * @param verb the first word of the command, such as {@code kill}
  * @param arguments the node IDs that follow the verb, and for {@code ask} an optional JSON body
  */

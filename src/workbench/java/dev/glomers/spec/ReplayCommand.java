@@ -102,6 +102,7 @@ public final class ReplayCommand {
               ? List.of(SOLUTION, property.getValue())
               : List.of(PROPERTY + property.getKey() + "=" + property.getValue()));
     }
+    spec.interventions().forEach(action -> words.addAll(List.of("--do", action)));
     spec.seed().ifPresent(seed -> words.addAll(List.of("--seed", Long.toString(seed))));
     return words;
   }
@@ -138,20 +139,23 @@ public final class ReplayCommand {
     Path goPackage = null;
     Path cargoProject = null;
     Path bin = null;
+    List<String> interventions = new ArrayList<>();
     while (!rest.isEmpty() && !rest.getFirst().equals("--")) {
       String word = rest.removeFirst();
       switch (word) {
         case "--go" -> goPackage = Path.of(takeValue(word, rest));
         case "--cargo" -> cargoProject = Path.of(takeValue(word, rest));
         case "--bin" -> bin = Path.of(takeValue(word, rest));
+        case "--do" -> interventions.add(takeValue(word, rest));
         case "--seed" -> spec.seed(parseSeed(takeValue(word, rest)));
         case SOLUTION -> spec.properties(Map.of(Solution.PROPERTY, takeValue(word, rest)));
         case "--safety" -> spec.option(TestOption.HEAL, "none"); // A deprecated alias.
         default -> parseSetting(word, rest, spec);
       }
     }
-    return spec.program(
-        UserProgram.ofOptions(goPackage, cargoProject, bin, rest.stream().skip(1).toList()));
+    return spec.interventions(interventions)
+        .program(
+            UserProgram.ofOptions(goPackage, cargoProject, bin, rest.stream().skip(1).toList()));
   }
 
   /** Reads a mode, a property or a test option. */

@@ -3,6 +3,9 @@ package dev.glomers.spec;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Intervention;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.support.error.InvalidSettingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -149,6 +152,19 @@ public record TestSpec(
     return test.build();
   }
 
+  /**
+   * Returns a copy of a simulation that applies this test's interventions.
+   *
+   * @throws IllegalArgumentException if an intervention is malformed or names an unknown node
+   */
+  public Simulation addInterventionsTo(Simulation simulation) {
+    try {
+      return simulation.with(interventions.stream().map(Intervention::parse).toList());
+    } catch (IllegalArgumentException e) {
+      throw new InvalidSettingException("--do: " + e.getMessage(), e);
+    }
+  }
+
   /** Builds a {@link TestSpec}. */
   public static final class Builder {
     private Runner runner = Runner.SIMULATOR;
@@ -247,8 +263,9 @@ public record TestSpec(
       return this;
     }
 
-    /** Appends interventions. */
+    /** Replaces the interventions. */
     public Builder interventions(List<String> actions) {
+      interventions.clear();
       interventions.addAll(actions);
       return this;
     }

@@ -12,6 +12,7 @@ import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Sweep {
 
-  private final TestCase testCase;
+  private TestCase testCase;
 
-  private final boolean official;
+  private boolean official;
 
   /** The part's performance limits, or no limits if the user changed the official test. */
-  private final Figures limits;
+  private Figures limits;
 
   private long runCount;
 
@@ -90,6 +91,17 @@ public final class Sweep {
     this.testCase = testCase;
     this.official = official;
     this.limits = official ? testCase.part().limit() : Figures.NONE;
+  }
+
+  /**
+   * Replaces the interventions of the test, from the current run on. The user of {@code test
+   * --watch} changes a test while it runs, and the limits then no longer apply.
+   */
+  public void setInterventions(List<String> actions) {
+    TestSpec spec = testCase.spec().but().interventions(actions).build();
+    testCase = new TestCase(spec, testCase.part(), testCase.name(), testCase.test());
+    official = spec.isOfficial();
+    limits = official ? testCase.part().limit() : Figures.NONE;
   }
 
   /** Adds the result of one seed. Results may arrive in any order of seeds. */

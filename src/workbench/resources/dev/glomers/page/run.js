@@ -6,7 +6,7 @@ import { nodeIds } from "./modules/node-ids.js";
 
 const PHASES = { faults: "The clients begin.", recovery: "The clients stop, and the cluster has time to recover.", "last operations": "The final operations begin." };
 /** The events that speak of the whole run, and so have no place in its timeline. */
-const AFTERWORDS = ["found", "end", "explained", "explaining"];
+const AFTERWORDS = ["found", "end", "explained", "explaining", "again"];
 const UNBORN = { at: -1, status: "not started", holds: {} };
 
 class Run {
@@ -198,6 +198,7 @@ const EVENTS = {
     this.logs.push(this.steps.at(-1));
   },
   found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `The checker finds the anomaly “${kind}”: ${words.split("\n")[0]}` }); },
+  again(command) { this.setting.again = command; },
   explained(failure) { this.failures.push(failure); },
   explaining() { this.awaitsDiagram = this.isWhole = true; },
   end(valid, unchecked, result) { this.result = { ...result, unchecked }; },

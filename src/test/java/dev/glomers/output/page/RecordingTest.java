@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.output.files.OutputWriter;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -13,7 +14,9 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.spec.TestCases;
 import dev.glomers.support.installation.BuildVersion;
+import dev.glomers.sweep.Sweep;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,16 @@ class RecordingTest {
         .asString()
         .startsWith("[\"explained\"")
         .contains("\"isOfAnotherRun\":true", "the shrunk run");
+  }
+
+  @Test
+  void reportOfASweepWithoutAVerdictClaimsNone() {
+    Sweep sweep = new Sweep(TestCases.official("3c-broadcast"));
+    Run run = Simulation.of(PART, Tests.of("broadcast", 1, 0, 1, 1)).run(1, recording.trace());
+    sweep.endWithoutVerdict();
+
+    assertThat(OutputWriter.finish(recording, sweep, run).toHtmlReport())
+        .contains(": no verdict</title>");
   }
 
   private Run runAndRecord(Simulation simulation) {

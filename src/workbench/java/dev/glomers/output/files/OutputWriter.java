@@ -6,12 +6,14 @@ import dev.glomers.output.page.Recording;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.store.JepsenHistory;
 import dev.glomers.output.store.RunWriter;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestCase;
 import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Sweep;
+import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -69,18 +71,30 @@ public final class OutputWriter {
     return recording;
   }
 
+  /** Completes the recording of a run with the verdict and the command that the terminal shows. */
+  public static Recording finish(Recording recording, Sweep sweep, Run run) {
+    recording.setReplayCommand(sweep.testCase().replayCommand(run.seed()));
+    if (sweep.verdict() == Verdict.NO_VERDICT) {
+      recording.withholdVerdict();
+    }
+    return recording.finish(run, sweep.isOfficial());
+  }
+
   /**
    * Runs a test once, and writes the requested files for that run.
    *
+   * @param options the sweep's test, or the test that the seed has drawn in a swarm
    * @param suffix the text to insert into each file name, before the extension
    * @param test runs the test, and sends its events to the given trace
    */
-  public Run runAndWrite(Sweep sweep, long seed, String suffix, Function<Trace, Run> test) {
-    Recording recording = newRecording(sweep.testCase(), seed);
+  public Run runAndWrite(
+      Sweep sweep, OfficialTest options, long seed, String suffix, Function<Trace, Run> test) {
+    Recording recording =
+        new Recording(sweep.testCase().part(), options, seed, /* replayCommand= */ "");
     Trace reportTrace = files.report() == null ? Trace.NONE : recording.trace();
     Run run = runAndWriteTrace(suffix, reportTrace, test);
     if (files.report() != null) {
-      writeReport(suffix, recording.finish(run, sweep.isOfficial()).toHtmlReport());
+      writeReport(suffix, finish(recording, sweep, run).toHtmlReport());
       updateIfFailed(sweep, run, recording, () -> writeReport(suffix, recording.toHtmlReport()));
     }
     writeHistory(suffix, run);
@@ -96,7 +110,7 @@ public final class OutputWriter {
       Sweep sweep, long seed, String suffix, ProcessPlatform platform, Function<Trace, Run> test) {
     Optional<RunWriter> storing = archive.begin(sweep.testCase().test());
     if (storing.isEmpty()) {
-      return runAndWrite(sweep, seed, suffix, test);
+      return runAndWrite(sweep, sweep.testCase().test(), seed, suffix, test);
     }
     try (RunWriter stored = storing.get()) {
       platform.filterStderr(stored::logStderr);
@@ -105,7 +119,7 @@ public final class OutputWriter {
               ? newLimitedRecording(sweep.testCase(), seed)
               : newRecording(sweep.testCase(), seed);
       Run run = runAndWriteTrace(suffix, Trace.all(recording.trace(), stored.trace()), test);
-      String report = recording.finish(run, sweep.isOfficial()).toHtmlReport();
+      String report = finish(recording, sweep, run).toHtmlReport();
       writeReport(suffix, report);
       writeHistory(suffix, run);
       archive.finish(stored, run, report);

@@ -4,6 +4,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Trace;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ public final class Recording {
   private final Transcript transcript = new Transcript();
   private final Part part;
   private String title;
+  private boolean hasVerdict = true;
   private Optional<SequenceDiagram> diagram = Optional.empty();
 
   /**
@@ -51,6 +53,16 @@ public final class Recording {
     return Trace.all(visualizerTrace, transcript);
   }
 
+  /** Replaces the command line that repeats the run, after the user has injected a fault. */
+  public void setReplayCommand(String command) {
+    sink.send(Json.of(List.of("again", 0, command)).toString());
+  }
+
+  /** Makes {@link #finish} say that the run has no verdict. */
+  public void withholdVerdict() {
+    hasVerdict = false;
+  }
+
   /**
    * Adds the result of the finished run, and returns this recording.
    *
@@ -58,7 +70,7 @@ public final class Recording {
    *     limits apply
    */
   public Recording finish(Run run, boolean official) {
-    RunSummary summary = new RunSummary(part, official, run);
+    RunSummary summary = new RunSummary(part, official, hasVerdict, run);
     title += ": " + summary.verdict();
     summary.drawFailure(transcript).ifPresent(own -> explain(own, /* isOfAnotherRun= */ false));
     visualizerTrace.sendResult(summary);

@@ -9,6 +9,7 @@ import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.workload.Findings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,17 +22,18 @@ import java.util.Optional;
  *
  * @param official whether the run was the official test, so that the part's performance limits
  *     apply
+ * @param hasVerdict false if the command does not judge the run, as on a busy machine
  */
-record RunSummary(Part part, boolean official, Run run) {
-  /** The maximum number of anomalies that are sent to the visualizer. */
-  private static final int MAX_ANOMALIES = 500;
-
+record RunSummary(Part part, boolean official, boolean hasVerdict, Run run) {
   /** Returns whether the run has no anomaly and stays below the limits that apply to it. */
   boolean passed() {
     return run.valid() && run.measured().overLimit(applicableLimits()).isEmpty();
   }
 
   String verdict() {
+    if (!hasVerdict) {
+      return "no verdict";
+    }
     if (!run.valid()) {
       return "invalid";
     }
@@ -62,9 +64,9 @@ record RunSummary(Part part, boolean official, Run run) {
   Map<String, Object> toJsonFields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
+    fields.put("official", official);
     fields.put("sentences", remarks());
-    fields.put(
-        "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
+    fields.put("anomalies", run.anomalies().stream().map(Anomaly::toStored).toList());
     operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
     fields.put("figures", figureRows());
     fields.put("operations", run.operations());
@@ -117,11 +119,15 @@ record RunSummary(Part part, boolean official, Run run) {
     return remarks;
   }
 
+  /** The checkers keep only the first few anomalies of each kind. */
   private static String describeAnomalyCount(int count) {
     return switch (count) {
       case 0 -> "No anomalies were found.";
       case 1 -> "One anomaly was found.";
-      default -> count + " anomalies were found.";
+      default ->
+          (count < Findings.MAX_KEPT_PER_GROUP ? "" : "At least ")
+              + count
+              + " anomalies were found.";
     };
   }
 

@@ -5,7 +5,6 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
@@ -68,19 +67,11 @@ public record SimulatedRun(
     }
     SimulatedRun run =
         new SimulatedRun(
-            spec, part, withInterventions(simulation, spec), address.fromNanos(), module);
+            spec, part, spec.addInterventionsTo(simulation), address.fromNanos(), module);
     // Some invalid settings are detected only when the nodes are created. A run of zero length
     // reports them here, before any event has been sent.
     run.simulation.testing(startingAtOnce(test)).until(0).run(run.seed());
     return run;
-  }
-
-  private static Simulation withInterventions(Simulation simulation, TestSpec spec) {
-    try {
-      return simulation.with(spec.interventions().stream().map(Intervention::parse).toList());
-    } catch (IllegalArgumentException e) {
-      throw new InvalidSettingException("--do: " + e.getMessage(), e);
-    }
   }
 
   public long seed() {
@@ -123,11 +114,13 @@ public record SimulatedRun(
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
     trace.sendSetting(part, simulation.test(), seed(), "", module);
     Run run = simulation.run(seed(), trace);
-    RunSummary summary = new RunSummary(part, official(), run);
+    RunSummary summary = new RunSummary(part, official(), /* hasVerdict= */ true, run);
     if (!summary.passed()) {
       // Only a failure needs a transcript of all messages, so the run is repeated to record it.
       Transcript transcript = new Transcript();
-      summary = new RunSummary(part, official(), simulation.run(seed(), transcript));
+      summary =
+          new RunSummary(
+              part, official(), /* hasVerdict= */ true, simulation.run(seed(), transcript));
       summary
           .drawFailure(transcript)
           .ifPresent(diagram -> sink.sendDiagram(diagram, /* isOfAnotherRun= */ false));

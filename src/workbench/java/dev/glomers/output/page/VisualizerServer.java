@@ -10,6 +10,7 @@ import static java.net.HttpURLConnection.HTTP_OK;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.glomers.support.error.BuildFailure;
+import dev.glomers.support.error.ErrorReport;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -140,7 +141,8 @@ public final class VisualizerServer implements AutoCloseable {
       run = runSource.open(RunAddress.parse(query));
     } catch (IOException | RuntimeException e) {
       String output = e instanceof BuildFailure build ? String.join("\n", build.output()) : "";
-      sendError(exchange, HTTP_BAD_REQUEST, (e.getMessage() + "\n" + output).strip());
+      String reason = ErrorReport.userMessage(e).orElseGet(() -> String.valueOf(e.getMessage()));
+      sendError(exchange, HTTP_BAD_REQUEST, (reason + "\n" + output).strip());
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson; charset=utf-8");

@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * side, and must agree with the names and arguments used here.
  *
  * <p>A stream consists of one {@code setting} event, the events of the run, one {@code end} event,
- * and for a failure some {@code found} events and {@linkplain EventSink#sendDiagram diagrams}. Only
- * messages between servers are sent as messages; a client's request and reply are attached to the
- * client's operation. A node's state is sent as the difference from its previous state.
+ * and for a failure some {@code found} events and {@linkplain EventSink#sendDiagram diagrams}. A
+ * {@link Recording} adds {@code again} events, which replace the setting's command. Only messages
+ * between servers are sent as messages; a client's request and reply are attached to the client's
+ * operation. A node's state is sent as the difference from its previous state.
  *
  * <p>{@link PictureEvents} adds the events that serve only the pictures of the data.
  */

@@ -38,6 +38,7 @@ import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepLine;
+import dev.glomers.sweep.Verdict;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,10 +176,7 @@ public final class ProcessSession {
     while (sweep.runCount() < settings.runsPerTest() && sweep.verdict().allowsProgress()) {
       Transcript transcript = new Transcript();
       Run run = runSeed(sweep, processes, firstSeed + sweep.runCount(), transcript, fileSuffix);
-      Optional<String> excuse = BusyMachine.blame(run, sweep.limits());
-      if (excuse.isPresent()) {
-        sweep.endWithoutVerdict();
-        Notice.print("%s has no verdict: %s".formatted(testCase.name(), excuse.get()));
+      if (sweep.verdict() == Verdict.NO_VERDICT) {
         break;
       }
       sweep.add(run.withoutHistory());
@@ -206,7 +204,7 @@ public final class ProcessSession {
             processes.newPlatform(NodeDirectories.SHARED, observers.logStderr());
         Progress display = Progress.start(testCase.name())) {
       display.follow(progress::describe);
-      Simulation simulation = Simulation.of(testCase.test(), platform);
+      Simulation simulation = spec.addInterventionsTo(Simulation.of(testCase.test(), platform));
       Trace listeners = Trace.all(progress, observers.messageLog(), transcript);
       return writer.runAndStore(
           sweep,
@@ -224,17 +222,40 @@ public final class ProcessSession {
       boolean endsEarly = !spec.has(TestSpec.Mode.RUN_TO_END);
       // A weakness must not end the run, because a failure may follow it.
       Predicate<String> isFailure = AnomalyKinds.failuresOf(simulation.test().workload());
-      return (endsEarly ? simulation.endingEarly(isFailure) : simulation).run(seed, trace);
+      Run run = (endsEarly ? simulation.endingEarly(isFailure) : simulation).run(seed, trace);
+      lookForExcuse(sweep, run);
+      return run;
     }
+    sweep.setInterventions(spec.interventions()); // The clicks of an earlier run do not carry over.
     Recording recording = OutputWriter.newRecording(sweep.testCase(), seed);
     liveRun.switchTo(recording);
+    Trace interventionLog =
+        new InterventionLog(
+            spec.interventions(),
+            actions -> {
+              sweep.setInterventions(actions);
+              recording.setReplayCommand(sweep.testCase().replayCommand(seed));
+            });
     Run run =
         simulation
             .directed(liveRun::setInterventionHandler)
-            .run(seed, Trace.all(trace, recording.trace()));
-    recording.finish(run, sweep.isOfficial());
+            .run(seed, Trace.all(trace, interventionLog, recording.trace()));
+    lookForExcuse(sweep, run);
+    OutputWriter.finish(recording, sweep, run);
     writer.updateIfFailed(sweep, run, recording, /* rewriteFiles= */ () -> {});
     return run;
+  }
+
+  /**
+   * Ends the sweep if the machine was too busy. The run's files must wait, because they state the
+   * verdict.
+   */
+  private static void lookForExcuse(Sweep sweep, Run run) {
+    Optional<String> excuse = BusyMachine.blame(run, sweep.limits());
+    if (excuse.isPresent()) {
+      sweep.endWithoutVerdict();
+      Notice.print("%s has no verdict: %s".formatted(sweep.testCase().name(), excuse.get()));
+    }
   }
 
   /**
@@ -246,9 +267,13 @@ public final class ProcessSession {
     boolean mayShrink = !budget.isZero() && !spec.isShrunk();
     for (Sweep sweep : report.sweepsToExplain()) {
       ShrinkableFailure failure = Objects.requireNonNull(failures.get(sweep));
+      // The smaller tests would lack the user's interventions.
+      boolean canVary = sweep.testCase().spec().interventions().isEmpty();
       Optional<FailureReport> shrunk =
-          reproduceInSimulator(failure, budget.dividedBy(failures.size()));
-      if (shrunk.isEmpty() && mayShrink && failure.isWorthShrinking()) {
+          canVary
+              ? reproduceInSimulator(failure, budget.dividedBy(failures.size()))
+              : Optional.empty();
+      if (shrunk.isEmpty() && canVary && mayShrink && failure.isWorthShrinking()) {
         shrunk = failure.shrink(budget);
         mayShrink = false;
       }

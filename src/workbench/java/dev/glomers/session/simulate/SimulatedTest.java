@@ -122,7 +122,8 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
   void writeFiles(OutputWriter writer, String suffix) {
     long seed = sweep.representativeSeed();
     Simulation simulation = simulationOfSeed.apply(seed);
-    writer.runAndWrite(sweep, seed, suffix, trace -> simulation.run(seed, trace));
+    writer.runAndWrite(
+        sweep, simulation.test(), seed, suffix, trace -> simulation.run(seed, trace));
   }
 
   /** Reruns the representative seed, and returns all lines that the nodes logged, in order. */

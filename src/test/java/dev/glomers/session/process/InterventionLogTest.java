@@ -1,0 +1,27 @@
+package dev.glomers.session.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.simulation.network.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InterventionLogTest {
+  @Test
+  void timesCountFromTheMainPhaseAndPlannedActionsAppearOnce() {
+    List<List<String>> changes = new ArrayList<>();
+    Trace log = new InterventionLog(List.of("2 start n1"), changes::add);
+
+    log.intervened(1_000_000_000L, "cut n0");
+    log.phase(7_000_000_000L, Trace.MAIN_PHASE);
+    log.intervened(8_500_000_000L, "kill n1");
+    log.intervened(9_000_000_100L, "start n1");
+
+    assertThat(changes)
+        .containsExactly(
+            List.of("0.000 cut n0", "2 start n1"),
+            List.of("0.000 cut n0", "1.500 kill n1", "2 start n1"),
+            List.of("0.000 cut n0", "1.500 kill n1", "2.000 start n1"));
+  }
+}
