@@ -522,7 +522,7 @@ class PageIT {
   }
 
   /** Returns the first URL that a process prints. */
-  private static String readUrlFrom(Process server) {
+  static String readUrlFrom(Process server) {
     String line =
         server
             .inputReader(UTF_8)

@@ -25,20 +25,30 @@ const command = () => view.run.setting.again || `glomers watch '#${textOf(view.a
 
 // Loading
 
-let loading = new AbortController();
+let loading = new AbortController(), requests = [];
+
+/** The address changes as soon as a run is requested, so that the next action builds on it. */
+function setRequests(awaited) {
+  requests = awaited;
+  view.address = requests.at(-1)?.address ?? view.run?.address;
+  changed();
+}
 
 /**
  * Shows the run of an address, which is the present run until `from`. If the address is refused, the present run stays,
  * and `complaint` says why.
  */
 async function load(address, complaint, from = 0) {
-  const mine = new AbortController(), before = loading, unchanged = view.run?.events.filter(event => event[1] < from) ?? [];
+  const mine = Object.assign(new AbortController(), { address, at: from ? exact(from) : address.get("at") });
+  // The present run lacks the actions of earlier requests, and the events that have yet to arrive.
+  from = mine.from = Math.min(from, view.run?.events.at(-1)?.[1] ?? 0, ...requests.map(request => request.from));
+  const unchanged = view.run?.events.filter(event => event[1] < from) ?? [];
   let run = null;
-  view.asked = mine;
+  setRequests([...requests, mine]);
   const take = event => {
     if (event[0] === "failed") return fail(event[2]);
     if (event[0] !== "setting") return run.take(event);
-    if (view.asked !== mine) return mine.abort();
+    if (!run && !requests.includes(mine)) return mine.abort();
     const hash = event[2].module_hash?.slice(0, 12);
     if (hash && hash !== address.get("module")) {
       address.set("module", hash);
@@ -46,19 +56,20 @@ async function load(address, complaint, from = 0) {
       // The events before `from` are of the earlier build.
       if (from) {
         mine.abort();
-        return load(address, complaint);
+        return load(view.address, complaint);
       }
     }
-    before.abort();
+    if (loading !== mine) loading.abort();
     loading = mine;
     run = new Run(event[2]);
     unchanged.forEach(each => run.take(each));
     if (!from && given.source !== "live") startPace(run);
-    show(run, address, from ? exact(from) : address.get("at"));
+    show(run, address, (requests.at(-1) ?? mine).at);
+    setRequests(requests.slice(requests.indexOf(mine) + 1));
   };
   const fail = words => {
     if (mine.signal.aborted || run?.result) return;
-    write(run ? ui.failure : complaint, words);
+    write(run ? ui.failure : complaint, complaint === ui.refusal ? withFieldNames(words, address) : words);
     ui.start.hidden = Boolean(view.run) || !isSimulated;
   };
   write(complaint, "");
@@ -66,14 +77,15 @@ async function load(address, complaint, from = 0) {
     for (const line of lines) if (line && !mine.signal.aborted) take(JSON.parse(line));
     changed();
   }, mine.signal).catch(problem => fail(problem?.message));
+  setRequests(requests.filter(request => request !== mine));
   if (run) Object.assign(run, { isWhole: true, awaitsDiagram: false });
-  changed();
 }
 
 function show(run, address, at) {
   Object.entries(run.setting.properties).forEach(([name, value]) => address.set(name, value));
   const goal = at ?? (given.source === "recording" ? "failure" : "begin");
-  Object.assign(view, { run, address, goal, followed: null, chosen: view.chosen.filter(id => run.nodes.has(id)) });
+  run.address = address;
+  Object.assign(view, { run, goal, followed: null, chosen: view.chosen.filter(id => run.nodes.has(id)) });
   // A suggested run is meant to be watched, and its banner says what to look for.
   view.prefersDiagram = at === "failure" || (at === null && !isSuggestedRun(run));
   view.index = Math.min(view.index, run.events.length);
@@ -111,7 +123,8 @@ function reachGoal({ run, goal, address }) {
 function openAddress() {
   const address = new URLSearchParams(location.hash.slice(1));
   loading.abort();
-  Object.assign(view, { hash: location.hash, run: null, asked: null, playing: false, chosen: [], notice: "", span: 2 * SECOND });
+  requests = [];
+  Object.assign(view, { hash: location.hash, run: null, playing: false, chosen: [], notice: "", span: 2 * SECOND });
   const kind = address.get("latency-dist");
   if (given.source === "simulator" && (kind === "jdk-exponential" || (kind === "exponential" && !(address.get("v") > 1)))) {
     view.notice = `An older version drew other latencies for this link. For its very run: glomers watch '#${textOf(address)}'`;
@@ -265,11 +278,11 @@ const CLICKS = {
   first: () => goTo({ time: 0 }), last: () => goTo({ time: Infinity }),
   back: event => step(-1, event.shiftKey), step: event => step(1, event.shiftKey),
   in: () => zoom(0.5), out: () => zoom(2), all: () => zoom(Infinity),
-  link: () => copy(ui.link, () => location.href), command: () => copy(ui.command, command),
+  link: () => copy(ui.link, () => new URL("#" + textOf(view.address), location).href), command: () => copy(ui.command, command),
   json: () => changed(view.showsJson = !view.showsJson),
   toDiagram: () => switchView(true), toAnimation: () => switchView(false),
   verdict: () => ui.results.scrollIntoView(),
-  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: 2 }), programOf(view.run)), ui.refusal),
+  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: 5 }), programOf(view.run)), ui.refusal),
   links: event => choose(pointedAt(cluster.lines, event)?.link ?? []),
 };
 const KEYS = {
@@ -291,7 +304,7 @@ onkeydown = event => {
   if (!showsDiagram() && KEYS[key]) view.prefersDiagram = false;
   if (key === "Enter" && event.shiftKey && target.matches(".node")) target.onclick(event);
   else if (key === "Escape" && target.matches("input")) target.blur();
-  else if (target.matches(key === " " ? "input, select, summary, button:not(.node)" : "input, select") || !KEYS[key]) return;
+  else if (target.matches(key === " " ? "#request:not(:placeholder-shown)" : "input, select") || !KEYS[key]) return;
   else KEYS[key](event);
   event.preventDefault();
 };

@@ -71,7 +71,7 @@ function drawFollowed(run) {
   const lacking = run.ids.filter(id => !hasFollowed(id)), carried = past([...followed.carriers]);
   const who = lacking.length === run.ids.length ? "No node holds it." : lacking.length ? `It is still missing at ${some(lacking)}.` : "All nodes hold it.";
   write(ui.value, "Following: " + describeTask(followed.operation));
-  write(ui.whereabouts, `${who} ${plural(carried, "message")} carried it so far${followed.byText ? ", judging by their text" : ""}.`);
+  write(ui.whereabouts, `${who} ${run.result?.whole === false ? "At least " : ""}${plural(carried, "message")} carried it so far${followed.byText ? ", judging by their text" : ""}.`);
   // What one node sent to many at once is one line.
   const lines = [...Map.groupBy(followed.steps, step => step.has && step.by ? [step.by.src, step.by.type, step.time].join() : step).values()];
   fill(ui.way, [followed], () => lines.map(([step, ...more]) => !more.length ? row(step)
@@ -119,7 +119,7 @@ function drawSolutions(run) {
   const needsModule = faults.some(fault => run.setting.faults?.includes(fault) && !given.faults.includes(fault));
   const offered = needsModule ? [current] : programs.ofPart(run.setting.part, current);
   // A recording or a live run cannot be switched, and may be of the user's own program.
-  fill(ui.solutions, [run], () => !isSimulated ? [current.name !== "tuned" && make("a", current.name, { ariaCurrent: true })]
+  fill(ui.solutions, [run, view.address], () => !isSimulated ? [current.name !== "tuned" && make("a", current.name, { ariaCurrent: true })]
     : offered.map(program => tabLink(labelOf(program), withProgram(view.address, program), isSameProgram(program, current))));
   ui.home.href = "#" + (programs.startTabs().find(tab => tab.preference === preferenceFor(current))?.address ?? "");
 }
@@ -155,14 +155,22 @@ function bannerRows(run) {
   ].filter(([, content]) => content).map(([label, content]) => make("p", make("b.label", label), " ", make("span", content)));
 }
 
+/** A shrunk test lists its operations and its faults, and no others take place, whatever its rate and its nemesis are. */
+function describeSelection(list, thing) {
+  const all = list.split(",");
+  return list === "none" ? `no random ${thing}s` : `only ${thing}${all.length > 1 ? "s" : ""} ${some(all)}`;
+}
+
 function drawHeader(run) {
   const { setting: { part, seed, options, properties }, ids, result } = run;
   write(ui.part, part);
   drawSolutions(run);
-  write(ui.about, [given.source === "live" && "live", plural(ids.length, "node"), options["--rate"] + " ops/s", `latency ${options["--latency"]} ms`,
-    options["--nemesis"] !== "none" && options["--nemesis"].replaceAll(",", ", "), "seed " + seed,
+  const isShrunk = "--operations" in options;
+  write(ui.about, [given.source === "live" && "live", result?.official === false && "not the official test", plural(ids.length, "node"),
+    isShrunk ? describeSelection(options["--operations"], "operation") : options["--rate"] + " ops/s", `latency ${options["--latency"]} ms`,
+    options["--nemesis"] !== "none" && (isShrunk ? describeSelection(options["--faults"], "fault") : options["--nemesis"].replaceAll(",", ", ")), "seed " + seed,
     ...Object.entries(properties).map(pair => pair.join("="))].filter(Boolean).join(" · "));
-  const unjudged = result?.verdict === "inconclusive";
+  const unjudged = ["inconclusive", "no verdict"].includes(result?.verdict);
   write(ui.verdict, !result ? "running …" : result.verdict + " ↓");
   ui.verdict.className = "badge " + (!result || unjudged ? "hint" : result.verdict === "valid" ? "ok" : "bad");
   fill(ui.banner, [run, result, run.failures[0]], () => bannerRows(run));

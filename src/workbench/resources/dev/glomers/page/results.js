@@ -1,6 +1,6 @@
 // What is said of the whole run, below the cluster.
 
-const LONGEST_STORY = 150;
+const LONGEST_STORY = 150, LONGEST_LIST = 500;
 
 const table = (heads, rows) =>
   make("table", make("tr", heads.map(each => make("th", each))), rows.map(cells => make("tr", cells.map(each => make("td", each)))));
@@ -26,10 +26,11 @@ function summaryOf({ result, ids, end }) {
 
 function tablesOf({ result, steps, notes, faults, logs }) {
   const traffic = Object.entries(result.traffic).sort(([, [a]], [, [b]]) => b - a).map(([kind, [messages, bytes]]) =>
-    [kind.replace(/\w+ /, ""), kind.split(" ")[0], count(messages), count(messages / Math.max(1, result.operations)), count(Math.round(bytes / messages))]);
+    [kind.replace(/\w+ /, ""), kind.split(" ")[0], count(messages), result.operations > 0 && count(messages / result.operations), count(Math.round(bytes / messages))]);
   const serverTraffic = Object.entries(result.traffic).filter(([kind]) => kind.startsWith("servers "));
   const uncounted = serverTraffic.reduce((sum, [, [messages]]) => sum + messages, 0) - result.messages;
-  const list = all => make("ol.events", all.slice(0, 500).map(step => row(step)));
+  const list = all => [make("ol.events", all.slice(0, LONGEST_LIST).map(step => row(step))),
+    all.length > LONGEST_LIST && make("p.hint", `These are the first ${LONGEST_LIST} entries.`)];
   return [
     section("The story", list(steps.length <= LONGEST_STORY ? steps : notes)),
     section("Messages by type", { className: "traffic" }, table(["type", "with", "messages", "per op", "bytes"], traffic),

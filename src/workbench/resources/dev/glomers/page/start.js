@@ -56,8 +56,9 @@ function openSettings() {
     const control = CHOICES[name] ? make("select", [...new Set([...CHOICES[name], value])].map(each => new Option(each))) : make("input");
     return make("label", name, label.match(/^<(m?s)>$/)?.[1].replace(/.+/, " ($&)"), Object.assign(control, { name, value, was: value }), make("small", description));
   };
-  ui.usual.replaceChildren(...fields.filter(([name]) => USUAL.includes(name)).map(field));
-  ui.rare.replaceChildren(...fields.filter(([name]) => !USUAL.includes(name)).map(field));
+  const usual = "--operations" in options ? [...USUAL, "faults", "operations"] : USUAL;
+  ui.usual.replaceChildren(...fields.filter(([name]) => usual.includes(name)).map(field));
+  ui.rare.replaceChildren(...fields.filter(([name]) => !usual.includes(name)).map(field));
   ui.faults.replaceChildren(...(view.run.setting.faults ?? given.faults).map(value =>
     make("label", make("input", { type: "checkbox", value, checked: options["--nemesis"].split(",").includes(value) }), " " + value)));
   ui.form.properties.value = Object.entries(properties).map(pair => pair.join("=")).join("\n");
@@ -65,6 +66,12 @@ function openSettings() {
   write(ui.refusal, "");
   ui.settings.showModal();
 }
+
+const HEADINGS = new Map([["nemesis", "Random faults"], ["do", "Injected faults and requests"]]);
+
+/** A refusal names a setting as an option or a property. The name stays only if the user has typed that property. */
+const withFieldNames = (refusal, address) => refusal?.replace(/(?:--|glomers\.part\.)([a-z][a-z-]*)/g, (setting, name) =>
+  !address.has(setting) && (address.has(name) || name in ui.form.elements) ? HEADINGS.get(name) ?? name : setting);
 
 function addressOfSettings() {
   const next = new URLSearchParams([...view.address].filter(([name]) => !/^(at|follow|do|glomers\..*)$/.test(name)));
@@ -77,7 +84,7 @@ function addressOfSettings() {
   // An address may select its solution with a property, but the dialog does not list that property.
   if (view.run.setting.solution !== "tuned") next.set("solution", view.run.setting.solution);
   next.set("nemesis", [...ui.faults.querySelectorAll(":checked")].map(each => each.value).join() || "none");
-  lines(ui.form.properties).map(line => line.split(/\s*=\s*/)).forEach(([name, value = ""]) => next.set(name, value));
+  lines(ui.form.properties).map(line => line.split(/\s*=\s*(.*)/)).forEach(([name, value = ""]) => next.set(name, value));
   lines(ui.form.done).forEach(act => next.append("do", act));
   return next;
 }
