@@ -192,6 +192,7 @@ class PipeDelaysTest {
   record GenerateOk(String id) {}
 
   /** A node that delays its reply to its second request. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The node awaits the reply of its handler.
   private static Challenge hesitantIds(Scheduler scheduler, int seconds) {
     AtomicInteger count = new AtomicInteger();
     return (cluster, on) ->
