@@ -9,6 +9,7 @@ import dev.glomers.simulation.fault.FaultOptions;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.workload.catalog.Workloads;
@@ -353,9 +354,15 @@ public final class Simulation {
   /** A run that has failed anyway keeps its own anomalies, which explain more. */
   private static Run failIfMaelstromObjects(Run run) {
     List<String> objections = run.maelstrom().sentences();
-    return objections.isEmpty() || !run.anomalies().stream().allMatch(Anomaly::isWeakness)
-        ? run
-        : run.with(CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0))));
+    if (objections.isEmpty() || !run.anomalies().stream().allMatch(Anomaly::isWeakness)) {
+      return run;
+    }
+    String advice =
+        run.skippedChecks().stream().anyMatch(SkippedCheck.NoSuccess.class::isInstance)
+            ? "\n    If the faults may be the reason, try a longer test."
+            : "";
+    return run.with(
+        CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0) + advice)));
   }
 
   private Execution prepare(long seed, Trace trace) {

@@ -89,9 +89,8 @@ class ExcusesTest {
   }
 
   @Test
-  void nodesThatAnswerOnlyOnceTheLatencyHasEndedAreRejected() {
-    Run run = run(slowLinKv(), ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE));
-    assertThat(anomalyKinds(run)).containsExactly("rejected");
+  void nodesThatAnswerOnlyOnceTheLatencyHasEndedAreInconclusive() {
+    assertInconclusive(run(slowLinKv(), ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE)));
   }
 
   @Test
@@ -104,12 +103,9 @@ class ExcusesTest {
   // Faults
 
   @Test
-  void nodesThatAnswerOnlyOnceTheFaultsHaveEndedAreRejectedOrInconclusive() {
+  void nodesThatAnswerOnlyOnceTheFaultsHaveEndedAreInconclusive() {
     NodeFactory late = ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE);
-    assertThat(anomalyKinds(run(test("lin-kv", 2).nemesis(List.of("partition")), late)))
-        .containsExactly("rejected");
-    // Maelstrom lacks this fault.
-    assertInconclusive(run(test("lin-kv", 2).nemesis(List.of("loss")), late));
+    assertInconclusive(run(test("lin-kv", 2).nemesis(List.of("partition")), late));
   }
 
   @Test

@@ -3,6 +3,8 @@ package dev.glomers.simulation.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
@@ -16,15 +18,17 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.Swarm;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.workload.Findings;
 import dev.glomers.workload.HandmadeHistory;
+import dev.glomers.workload.Workload;
+import dev.glomers.workload.WorkloadContext;
+import dev.glomers.workload.catalog.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -177,29 +181,12 @@ class MaelstromRulesTest {
   }
 
   @Test
-  void maelstromRejectsAnOperationTypeThatNeverSucceedsEvenUnderPartitions() {
-    OfficialTest test =
-        OfficialTest.of("lin-kv")
-            .nodeCount(3)
-            .concurrency("2n")
-            .rate(30)
-            .timeLimit(4)
-            .nemesis(List.of("partition"))
-            .nemesisInterval(1)
-            .build();
-    Challenge leaderless =
-        (cluster, on) ->
-            on.request(
-                Read.class,
-                read -> {
-                  throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader");
-                });
-    Run run = Simulation.of(test, collaborators -> leaderless).run(1);
-    assertThat(run.valid()).isFalse();
-    assertThat(run.maelstrom().objections())
-        .containsExactlyInAnyOrder("no read succeeds", "no write succeeds", "no cas succeeds");
+  void correctRaftIsNotRejectedBecauseAPartitionLeavesItNoQuorum() {
+    Part raft = Parts.find().get("lin-kv");
+    Run run = Simulation.of(raft, raft.tests().get(0).but().timeLimit(5).build()).run(3);
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(run.inconclusive()).isTrue();
     assertThat(run.passesMaelstrom()).isFalse();
-    assertThat(run.withoutHistory().maelstrom()).isEqualTo(run.maelstrom());
   }
 
   @Test
@@ -250,22 +237,13 @@ class MaelstromRulesTest {
         };
     Simulation simulation = Simulation.of(test, lateStarter);
 
-    assertThat(simulation.run(1, phases).gravestAnomaly().words()).endsWith("no generate succeeds");
+    assertThat(simulation.run(1, phases).gravestAnomaly().words())
+        .contains("no generate succeeds", "try a longer test");
     Swarm swarm = new Swarm(simulation, List.of("partition"));
     for (long seed = 1; seed <= 20; seed++) {
       assertThat(swarm.of(seed).run(seed, phases).anomalies())
           .noneMatch(CommonAnomalies.REJECTED::matches);
     }
-  }
-
-  @Test
-  void typeWithOnlyRegularFailuresLeavesTheVerdictOpen() {
-    HandmadeHistory history = new HandmadeHistory(1);
-    history.refuse(0, new Read());
-    Findings findings =
-        MaelstromRules.check(G_SET, new OperationStats(history.history()), failure -> true);
-    assertThat(findings.maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
-    assertThat(findings.skippedChecks()).anyMatch(SkippedCheck::leavesVerdictOpen);
   }
 
   @Test
@@ -334,7 +312,11 @@ class MaelstromRulesTest {
   }
 
   private static MaelstromVerdict check(OfficialTest test, HandmadeHistory history) {
-    return MaelstromRules.check(test, new OperationStats(history.history()), failure -> false)
+    Workload workload =
+        Workloads.named(test.workload())
+            .factory()
+            .apply(new WorkloadContext(test.nodeIds(), test, new SplittableRandom(1)));
+    return MaelstromRules.check(test, new OperationStats(history.history()), workload)
         .maelstromVerdict();
   }
 }

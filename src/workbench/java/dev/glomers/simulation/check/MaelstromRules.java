@@ -3,16 +3,20 @@ package dev.glomers.simulation.check;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.Findings;
-import java.util.function.Predicate;
+import dev.glomers.workload.Workload;
+import java.util.Set;
 
 /**
  * Predicts the result of the checks that Maelstrom applies to every workload. Unlike {@link
- * LivenessChecker}, Maelstrom does not excuse failures that faults or high latency caused.
+ * LivenessChecker}, Maelstrom does not excuse the failures that faults have caused.
  */
 final class MaelstromRules {
+  /** The workloads whose consistency models can require a quorum for every operation. */
+  private static final Set<String> NEED_QUORUM =
+      Set.of("lin-kv", "txn-list-append", "txn-rw-register");
+
   private MaelstromRules() {}
 
   /**
@@ -31,24 +35,26 @@ final class MaelstromRules {
 
   /**
    * Applies Jepsen's statistics checker, which requires every type of operation to succeed at least
-   * once, and Maelstrom's availability checker.
-   *
-   * @param isRegularFailure selects the errors that are the right result of their operation. A type
-   *     that has only such errors shows that the test is too short, and nothing about the nodes.
+   * once, and Maelstrom's availability checker. If even correct nodes could have had no success,
+   * the run proves nothing about the nodes, and Jepsen's own result is "unknown".
    */
-  static Findings check(
-      OfficialTest test, OperationStats stats, Predicate<Operation> isRegularFailure) {
+  static Findings check(OfficialTest test, OperationStats stats, Workload workload) {
+    // A ring of three nodes leaves no quorum, and may last for the whole of a short test.
+    boolean mayLackQuorum = NEED_QUORUM.contains(test.workload()) && !test.nemesis().isEmpty();
+    boolean mayTimeOut = SlowNetwork.canCauseTimeouts(test, workload);
     Findings findings = new Findings();
     stats
         .failuresOfTypesThatNeverSucceeded()
         .forEach(
             (type, failures) -> {
-              if (failures.stream().allMatch(isRegularFailure)) {
+              boolean isByChance = failures.stream().allMatch(workload::isRegularFailure);
+              if (isByChance) {
                 findings.skip(new SkippedCheck.NoSuccess(type, SkippedCheck.Excuse.SHORT_TEST));
-                findings.addPrediction(MaelstromVerdict.UNKNOWN);
-              } else {
-                findings.addPrediction(MaelstromVerdict.objection("no " + type + " succeeds"));
               }
+              findings.addPrediction(
+                  isByChance || mayLackQuorum || mayTimeOut
+                      ? MaelstromVerdict.UNKNOWN
+                      : MaelstromVerdict.objection("no " + type + " succeeds"));
             });
     // Maelstrom rounds the availability to a float, so 9 successes out of 10 fall short of 0.9.
     if ((float) stats.availability() < test.share()) {

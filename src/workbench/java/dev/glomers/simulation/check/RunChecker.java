@@ -124,10 +124,7 @@ public final class RunChecker {
             && !world.protocolMonitor().isAnyNodeSilenced()
             && !world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts();
     Workload workload = clients.workload();
-    Findings findings =
-        isComparable
-            ? MaelstromRules.check(test, stats, workload::isRegularFailure)
-            : new Findings();
+    Findings findings = isComparable ? MaelstromRules.check(test, stats, workload) : new Findings();
     // Maelstrom runs the final operations of a slow network with its latency, and we do not.
     if (!isComparable
         || (SlowNetwork.canCauseTimeouts(test, workload) && workload.hasFinalOperations())) {

@@ -154,7 +154,7 @@ public final class SetChecker implements Checker {
     }
     checkMonotonicReads(history, endState);
     if (elements.isEmpty() && endState.allNodesRecovered()) {
-      findings.skip(new SkippedCheck.NoSuccess("add", SkippedCheck.Excuse.SHORT_TEST));
+      findings.skip(new SkippedCheck.NoSuccess("write", SkippedCheck.Excuse.SHORT_TEST));
     }
     addFigures(elements);
     predictMaelstromVerdict(elements, history.reads());
