@@ -78,6 +78,9 @@ var actions = map[string]func(){
 	"write-file":        func() { check(os.WriteFile(operand, nil, 0o644)) },
 	"write-in-home":     func() { check(os.WriteFile(os.Getenv("HOME")+"/"+operand, nil, 0o644)) },
 	"make-directories":  func() { check(os.MkdirAll(operand, 0o755)) },
+	"make-directory":    func() { check(os.Mkdir(operand, 0o755)) },
+	"create-new-file":   func() { must(os.OpenFile(operand, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)) },
+	"list-data":         func() { must(os.ReadDir(os.Getenv("GLOMERS_DATA_DIR"))) },
 	"list-directory":    func() { must(os.ReadDir(operand)) },
 	"stdin-device":      readStdinDevice,
 

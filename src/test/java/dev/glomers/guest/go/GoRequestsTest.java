@@ -144,6 +144,20 @@ class GoRequestsTest {
   }
 
   @Test
+  void pathThatTheHostHasCannotBeCreatedAnew(@TempDir Path directory) throws IOException {
+    Path file = Files.createFile(directory.resolve("node.lock"));
+
+    assertThat(new String(perform(engine, "make-directory " + directory).stderr(), UTF_8))
+        .contains("File exists");
+    assertThat(refusalOf(engine, "create-new-file " + file)).contains(file.toString());
+  }
+
+  @Test
+  void nodeHasADataDirectoryAsARealProcessDoes() throws IOException {
+    assertThat(refusalOf(engine, "list-data")).isEmpty();
+  }
+
+  @Test
   void fileThatTheHostMayNotAcceptIsARefusal(@TempDir Path directory) throws IOException {
     Path readOnly = Files.createDirectory(directory.resolve("read-only"));
     Files.setPosixFilePermissions(readOnly, PosixFilePermissions.fromString("r-x------"));

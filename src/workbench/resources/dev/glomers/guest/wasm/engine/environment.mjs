@@ -5,6 +5,9 @@ import { language } from "./language.mjs";
 /** A guest's working directory, which is also its home directory. */
 export const GUEST_DIRECTORY = "/tmp";
 
+/** The empty directory that a node may keep its files in. No directory of the host stands for it. */
+export const DATA_DIRECTORY = "/glomers-data";
+
 /** @type {[string, string][]} */
 const passedVariables = (process.env.GLOMERS_PASS_ENV ?? "")
   .split(",")
@@ -13,7 +16,7 @@ const passedVariables = (process.env.GLOMERS_PASS_ENV ?? "")
 /**
  * A guest sees only those of the user's variables that the user passes on purpose, because the
  * others would make its runs unrepeatable. It gets fixed values for the variables that nearly every
- * process has.
+ * process has, and for the directory that Glomers gives to every real process.
  */
 export const GUEST_ENVIRONMENT = new Map([
   ["HOME", GUEST_DIRECTORY],
@@ -23,6 +26,7 @@ export const GUEST_ENVIRONMENT = new Map([
   ["USER", "node"],
   ["LANG", "C.UTF-8"],
   ["TERM", "dumb"],
+  ["GLOMERS_DATA_DIR", DATA_DIRECTORY],
   ...Object.entries(language.environment),
   ...passedVariables,
 ]);

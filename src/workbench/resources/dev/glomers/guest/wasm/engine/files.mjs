@@ -1,7 +1,7 @@
 // The files of one node, which exist only in memory. The engine never opens a file of the host.
 
 import { posix } from "node:path";
-import { GUEST_DIRECTORY, GUEST_FILES } from "./environment.mjs";
+import { DATA_DIRECTORY, GUEST_DIRECTORY, GUEST_FILES } from "./environment.mjs";
 import { Errno, failUnless } from "./errno.mjs";
 
 /** @import { Guest } from "./guest.mjs" */
@@ -94,6 +94,7 @@ export class FileSystem {
     this.#add("/dev/null", NullDevice, false);
     this.#add("/dev/random", RandomDevice, false);
     this.#add("/dev/urandom", RandomDevice, false);
+    this.#add(DATA_DIRECTORY, Inode, true);
   }
 
   /** @param {string} path */

@@ -24,6 +24,9 @@ export class PathCalls extends WasiCalls {
     if (rights & RIGHTS_TO_READ && !isLog) {
       this.guest.refusals.addRead(path);
     }
+    if (openFlags & OpenFlag.EXCLUSIVE && this.guest.refusals.findOnHost(path) === path) {
+      this.guest.refusals.add(`create this machine's file ${path} anew`);
+    }
     const stream = this.#standardStreamAt(path);
     const open = stream
       ? { stream, flags }
@@ -38,8 +41,10 @@ export class PathCalls extends WasiCalls {
 
   /** @type {(fd: number, name: number, length: number) => void} */
   path_create_directory(fd, name, length) {
-    const directory = this.files.create(this.#resolve(fd, name, length), true);
-    directory.modifiedNanos = this.guest.wallClockNanos;
+    const path = this.#resolve(fd, name, length);
+    this.files.create(path, true).modifiedNanos = this.guest.wallClockNanos;
+    // A directory of the host enters the tree, but a real process would not have created it.
+    failUnless(this.guest.refusals.findOnHost(path) !== path, Errno.EXIST);
   }
 
   /** @type {(fd: number, name: number, length: number) => number} */
