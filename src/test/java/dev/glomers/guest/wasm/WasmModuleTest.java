@@ -32,6 +32,13 @@ class WasmModuleTest {
     return WasmModule.of("node.wasm", bytes, binary -> RustModule.prepare(binary, Path.of("")));
   }
 
+  @Test
+  void moduleMentionsOnlyTheWordsInItsBytes() {
+    WasmModule module = prepare(TinyModules.module(WASI, "_start", memory(1, 1)));
+
+    assertThat(module.mentions()).accepts("_start").rejects("TERM_SESSION_ID");
+  }
+
   private static void assertRejected(byte[] bytes, String reason) {
     assertThatThrownBy(() -> prepare(bytes))
         .isInstanceOf(UserError.class)

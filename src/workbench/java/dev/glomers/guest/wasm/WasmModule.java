@@ -6,9 +6,11 @@ import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Sha256;
 import java.nio.BufferUnderflowException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A user's WebAssembly module that has been checked and prepared for the engine. */
 public final class WasmModule {
@@ -86,6 +88,11 @@ public final class WasmModule {
   /** Returns the SHA-256 hash of the user's file, in hexadecimal. */
   public String sha256() {
     return sha256;
+  }
+
+  /** Returns a test for the ASCII words that occur in this module, such as a variable's name. */
+  public Predicate<String> mentions() {
+    return new String(code, StandardCharsets.ISO_8859_1)::contains;
   }
 
   /** Returns why this module's threads cannot be preempted, or empty if they can. */

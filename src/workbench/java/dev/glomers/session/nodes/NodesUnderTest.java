@@ -12,6 +12,7 @@ import dev.glomers.spec.SavedModule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -30,6 +31,11 @@ public interface NodesUnderTest extends AutoCloseable {
 
   /** Returns the hash of the compiler's output, or empty if Glomers has not compiled the nodes. */
   Optional<String> buildHash();
+
+  /** Selects the names of the environment variables that the nodes may ask for. */
+  default Predicate<String> relevantVariables() {
+    return name -> true;
+  }
 
   /** Returns whether the faults {@code preemption} and {@code interleaving} are available. */
   default boolean canBePreempted() {

@@ -22,6 +22,7 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /** The user's own node as a WebAssembly module, ready to simulate. Closing it ends its engines. */
@@ -91,6 +92,12 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
       case CARGO -> Optional.of(RustModule.ADAPTER_SCRIPTS);
       case FILE -> Optional.empty();
     };
+  }
+
+  /** Every new terminal changes some variables, but no module has their names. */
+  @Override
+  public Predicate<String> relevantVariables() {
+    return module.mentions().or("GLOMERS_PASS_ENV"::equals);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Everything that could change the behavior of a built program, at one point in time.
@@ -22,12 +23,17 @@ record Inputs(Map<String, String> values, FileSnapshot files) {
 
   /** Returns the inputs of a program that sees the environment, and the files below some paths. */
   static Inputs withEnvironment(Map<String, String> build, List<Path> paths) throws IOException {
+    return new Inputs(withVariables(build, name -> true), ProjectFiles.inputs(paths));
+  }
+
+  /** Returns the hashes of a build, together with the selected environment variables. */
+  static Map<String, String> withVariables(Map<String, String> build, Predicate<String> isRead) {
     Map<String, String> values = new HashMap<>(build);
     for (Map.Entry<String, String> variable : System.getenv().entrySet()) {
-      if (!SHELL_VARIABLES.contains(variable.getKey())) {
+      if (!SHELL_VARIABLES.contains(variable.getKey()) && isRead.test(variable.getKey())) {
         values.put("$" + variable.getKey(), variable.getValue());
       }
     }
-    return new Inputs(values, ProjectFiles.inputs(paths));
+    return values;
   }
 }

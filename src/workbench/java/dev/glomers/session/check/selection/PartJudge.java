@@ -60,8 +60,8 @@ record PartJudge(
   }
 
   /**
-   * An unchanged module may ask for a variable or a file that has come or gone since its pass. Only
-   * a run shows what the module asks for.
+   * An unchanged module may ask for a file that has come or gone since its pass, or may compute the
+   * name of a variable. Only a run shows what the module asks for.
    */
   private boolean isBrokenModule(NodesUnderTest nodes) throws IOException {
     boolean isModule = program.program().isPresent() && nodes instanceof NodesUnderTest.Simulated;

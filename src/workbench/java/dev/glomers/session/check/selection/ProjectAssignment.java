@@ -162,13 +162,14 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
     return sentences;
   }
 
-  /** A simulated module sees no variable or file of this machine. See also {@link PartJudge}. */
+  /** A simulated module sees no file of this machine. See also {@link PartJudge}. */
   @Override
   public Optional<Inputs> inputsOf(Part part, ProgramSettings settings, NodesUnderTest nodes)
       throws IOException {
     Map<String, String> build = Map.of("its compiled program", nodes.buildHash().orElse(""));
     if (nodes instanceof NodesUnderTest.Simulated) {
-      return Optional.of(new Inputs(build, FileSnapshot.EMPTY));
+      Map<String, String> values = Inputs.withVariables(build, nodes.relevantVariables());
+      return Optional.of(new Inputs(values, FileSnapshot.EMPTY));
     }
     return Optional.of(
         nodes.buildHash().isPresent()
