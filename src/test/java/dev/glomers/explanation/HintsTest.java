@@ -254,6 +254,28 @@ class HintsTest {
   }
 
   @Test
+  void killIsNotBlamedForAValueThatItsNodeHadIgnored() {
+    Bug ignoresPeers =
+        new ScriptedBug(
+            "broadcast",
+            2,
+            request -> {
+              if (request.type().equals("broadcast")) {
+                request.sendToPeers("'type':'gossip','message':" + request.field("message"));
+              }
+              request.acknowledge(request.type().equals("read") ? ",'messages':[]" : "");
+            });
+    List<Intervention> kills =
+        List.of(Intervention.parse("5.9 kill n0"), Intervention.parse("5.9 kill n1"));
+    OfficialTest test = ignoresPeers.test().but().timeLimit(6).build();
+
+    Explanation explanation =
+        Explainer.explain(ignoresPeers.simulation(test).with(kills), 1, Figures.NONE).orElseThrow();
+
+    assertThat(explanation.facts().toString()).doesNotContain("received this");
+  }
+
+  @Test
   void shortPauseDoesNotExcuseASlowHandler() {
     assertThat(explainLateReply("1").hint()).contains("reply first");
   }

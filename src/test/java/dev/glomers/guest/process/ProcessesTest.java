@@ -169,7 +169,7 @@ class ProcessesTest {
         "LOGS_TO_STDOUT | not-a-message   | the line: Hello, <b>world</b>",
         "PRETTY_PRINTS | not-a-message   | (only a part of a JSON object)",
         "WRITES_BYTE_ORDER_MARK | not-a-message   | it begins with a byte-order mark",
-        "NESTS_TOO_DEEPLY | not-a-message   | the maximum allowed (1000)",
+        "NESTS_TOO_DEEPLY | not-a-message   | more than 1000 levels deep",
         "ADDS_FIELD_TO_ENVELOPE | not-a-message   | time: not a field of a message",
         "SENDS_NULL_ENVELOPE_ID | not-a-message   | id: not an integer",
         "USES_UNKNOWN_SOURCE | not-a-message   | wrote a message from x2, which does not exist",

@@ -13,9 +13,9 @@ import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.LongStream;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Checks the facts about the value that an anomaly is about: where it came from, and went to. */
@@ -142,22 +142,32 @@ final class ValueFacts {
         path.arrivalsFor(target).stream()
             .mapToLong(RecordedMessage::arrivedNanos)
             .reduce(lost.sentNanos(), Math::max);
-    LongStream kills =
+    LongPredicate isInTime =
+        lost.wasDropped()
+            ? nanos -> nanos <= lost.droppedNanos()
+            : nanos -> nanos >= sinceNanos && nanos < target.endNanos();
+    LongSummaryStatistics kills =
         focus.run().transcript().transitions().stream()
             .filter(kill -> kill.name().equals("killed") && kill.node().equals(target.node()))
-            .mapToLong(Transcript.Transition::timeNanos);
-    OptionalLong killNanos =
-        lost.wasDropped()
-            ? kills.filter(nanos -> nanos <= lost.droppedNanos()).max()
-            : kills.filter(nanos -> nanos >= sinceNanos && nanos < target.endNanos()).min();
-    if (killNanos.isEmpty()) {
+            .mapToLong(Transcript.Transition::timeNanos)
+            .filter(isInTime)
+            .summaryStatistics();
+    if (kills.getCount() == 0 || lacksValueBetween(target, lost.arrivedNanos(), kills.getMin())) {
       return Optional.empty();
     }
     String effect = lost.hasArrived() ? "after it had" : "and so never";
     String sentence =
         "%s was killed at %s, %s received this %s."
-            .formatted(target.node(), Phrases.time(killNanos.getAsLong()), effect, lost.type());
+            .formatted(target.node(), Phrases.time(kills.getMax()), effect, lost.type());
     return Optional.of(Fact.of(Kind.RECEIVER_KILLED, sentence, lost));
+  }
+
+  /** Returns whether a call like the failing one already lacked the value between two times. */
+  private boolean lacksValueBetween(Call target, long fromNanos, long toNanos) {
+    return focus.run().calls().stream()
+        .filter(call -> call.node().equals(target.node()) && call.type().equals(target.type()))
+        .filter(call -> call.request().sentNanos() > fromNanos && call.endNanos() < toNanos)
+        .anyMatch(call -> !call.hasFailed() && !subject.isCarriedBy(call.reply().orElseThrow()));
   }
 
   /**

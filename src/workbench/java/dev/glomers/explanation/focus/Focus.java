@@ -213,11 +213,12 @@ public final class Focus {
   }
 
   /**
-   * Returns whether the anomaly is about a call that timed out, and the test paused the call's node
-   * for longer than the reply was overdue. Without the pause, the reply may have been in time.
+   * Returns whether the anomaly is a reply that came after its timeout, and the test paused the
+   * node for longer than the reply was overdue. Without the pause, the reply may have been in time.
    */
   public boolean isReplyDelayedByPause() {
-    if (gravity.isAboutData() || failingCall.filter(Call::timedOut).isEmpty()) {
+    if (!(evidence instanceof ProtocolViolation.Silenced)
+        || failingCall.filter(Call::timedOut).isEmpty()) {
       return false;
     }
     Call call = failingCall.get();
