@@ -7,6 +7,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import java.util.stream.IntStream;
  *
  * <p>A rare bug also tends to vanish when its test is repeated alone, so one repetition proves
  * nothing. Instead, half of six small clusters must fail side by side, three of their failures must
- * vanish alone, and all of that must happen twice. A bug that strikes runs at random does so with a
- * chance of at most 1 %, whatever its frequency is.
+ * vanish alone, and all of that must happen twice. A bug whose frequency does not depend on the
+ * load does so with a chance of at most 1 %. It must then still pass all tests, one at a time.
  *
  * @param test the test whose workload the small clusters run
  */
@@ -39,15 +40,20 @@ public record Interference(NodesUnderTest.Real nodes, OfficialTest test) {
 
   /** Runs the experiment, which ends within a few seconds unless the clusters do interfere. */
   public boolean exists() throws IOException {
-    for (int round = 0; round < ROUNDS; round++) {
-      List<Run> failures = findFailuresSideBySide();
-      for (int i = 0; i < MIN_FAILURES; i++) {
-        if (failures.size() < MIN_FAILURES || recursAlone(failures.get(i))) {
-          return false;
+    try {
+      for (int round = 0; round < ROUNDS; round++) {
+        List<Run> failures = findFailuresSideBySide();
+        for (int i = 0; i < MIN_FAILURES; i++) {
+          if (failures.size() < MIN_FAILURES || recursAlone(failures.get(i))) {
+            return false;
+          }
         }
       }
+      return true;
+    } catch (UserError noVerdict) {
+      Tasks.throwIfCanceled();
+      return false;
     }
-    return true;
   }
 
   /** Returns whether a small cluster that runs alone has every kind of failure of a run. */
