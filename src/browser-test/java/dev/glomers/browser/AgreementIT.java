@@ -82,6 +82,22 @@ class AgreementIT {
     tab.assertShows("#tables", "n1 is killed", "n2 is killed", "n3 is paused");
   }
 
+  @Test
+  void doubleClickInjectsAFaultOnce() {
+    tab.open(SHORT_RUN + "&at=4");
+
+    Object actions =
+        tab.page.evaluate(
+            """
+            choose(["n1"]);
+            ui.kill.click();
+            ui.kill.click();
+            view.address.getAll("do");
+            """);
+
+    assertThat(actions).isEqualTo(List.of("4 kill n1"));
+  }
+
   @ParameterizedTest
   @CsvSource({"0, 1", "1, 0"})
   void runsThatArriveInAnyOrderEndAsTheRunOfTheLink(int first, int second) throws IOException {

@@ -32,7 +32,7 @@ class SweepVerdictTest {
   }
 
   @Test
-  void limitsApplyOnlyWhileTheUserHasNotIntervened() {
+  void limitsNoLongerApplyOnceTheUserHasIntervenedInAnyRun() {
     Sweep sweep = new Sweep(TestCases.official("3d-broadcast"));
 
     sweep.setInterventions(List.of("2 kill n1"));
@@ -40,7 +40,7 @@ class SweepVerdictTest {
     assertThat(sweep.testCase().replayCommand(1)).contains("--do '2 kill n1'");
 
     sweep.setInterventions(List.of());
-    assertThat(sweep.limits().values()).isNotEmpty();
+    assertThat(sweep.limits()).isEqualTo(Figures.NONE);
   }
 
   @Test

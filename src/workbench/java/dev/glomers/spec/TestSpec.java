@@ -155,11 +155,19 @@ public record TestSpec(
   /**
    * Returns a copy of a simulation that applies this test's interventions.
    *
-   * @throws IllegalArgumentException if an intervention is malformed or names an unknown node
+   * @throws IllegalArgumentException if an intervention is malformed, names an unknown node, or
+   *     would come too late for real processes
    */
   public Simulation addInterventionsTo(Simulation simulation) {
     try {
-      return simulation.with(interventions.stream().map(Intervention::parse).toList());
+      List<Intervention> parsed = interventions.stream().map(Intervention::parse).toList();
+      int limit = simulation.test().timeLimit();
+      if (runner == Runner.PROCESSES
+          && parsed.stream().anyMatch(each -> each.timeNanos() >= limit * 1_000_000_000L)) {
+        throw new IllegalArgumentException(
+            "an action must precede the time limit of " + limit + " s");
+      }
+      return simulation.with(parsed);
     } catch (IllegalArgumentException e) {
       throw new InvalidSettingException("--do: " + e.getMessage(), e);
     }

@@ -95,12 +95,12 @@ public final class Sweep {
 
   /**
    * Replaces the interventions of the test, from the current run on. The user of {@code test
-   * --watch} changes a test while it runs, and the limits then no longer apply.
+   * --watch} changes a test while it runs, and the limits then no longer apply to any of its runs.
    */
   public void setInterventions(List<String> actions) {
     TestSpec spec = testCase.spec().but().interventions(actions).build();
     testCase = new TestCase(spec, testCase.part(), testCase.name(), testCase.test());
-    official = spec.isOfficial();
+    official &= spec.isOfficial();
     limits = official ? testCase.part().limit() : Figures.NONE;
   }
 

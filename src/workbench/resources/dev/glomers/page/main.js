@@ -144,6 +144,8 @@ function act(what) {
   if (!mayAct()) return write(ui.slip, "The time for faults and requests is over.");
   if (!isSimulated) return fromServer("do", { method: "POST", body: what }).catch(problem => write(ui.slip, problem.message));
   const next = new URLSearchParams([...view.address].filter(([name, value]) => name !== "do" || timeOf(value) <= view.now));
+  // A double click injects a fault once, although the button has not changed yet.
+  if (!/^(ask|lose) /.test(what) && next.getAll("do").at(-1) === `${exact(view.now)} ${what}`) return;
   next.append("do", `${exact(view.now)} ${what}`);
   // A later operation's number may be another's in the new run.
   if (view.followed?.operation.time > view.now) next.delete("follow");

@@ -12,6 +12,12 @@ import java.util.stream.Stream;
 final class InterventionLog implements Trace {
   private final List<String> planned;
   private final Consumer<List<String>> onChange;
+
+  /**
+   * The latest time that {@code --do} accepts. A click may be later, while requests are pending.
+   */
+  private final long lastMillis;
+
   private final List<String> applied = new ArrayList<>();
 
   /** Until the clients begin, this is so large that every intervention gets the time 0. */
@@ -23,8 +29,9 @@ final class InterventionLog implements Trace {
    * @param planned the interventions of the command line
    * @param onChange receives the interventions so far, and the planned ones that are not yet due
    */
-  InterventionLog(List<String> planned, Consumer<List<String>> onChange) {
+  InterventionLog(List<String> planned, int timeLimitSeconds, Consumer<List<String>> onChange) {
     this.planned = planned;
+    lastMillis = timeLimitSeconds * 1000L - 1;
     this.onChange = onChange;
   }
 
@@ -38,7 +45,8 @@ final class InterventionLog implements Trace {
   @Override
   public void intervened(long timeNanos, String command) {
     long elapsedNanos = timeNanos - mainPhaseStartNanos;
-    applied.add(BigDecimal.valueOf(Math.max(0, elapsedNanos) / 1_000_000, 3) + " " + command);
+    long millis = Math.min(Math.max(0, elapsedNanos) / 1_000_000, lastMillis);
+    applied.add(BigDecimal.valueOf(millis, 3) + " " + command);
     Stream<String> notYetDue =
         planned.stream().filter(action -> Intervention.parse(action).timeNanos() > elapsedNanos);
     onChange.accept(Stream.concat(applied.stream(), notYetDue).toList());

@@ -223,7 +223,7 @@ public final class ProcessSession {
       // A weakness must not end the run, because a failure may follow it.
       Predicate<String> isFailure = AnomalyKinds.failuresOf(simulation.test().workload());
       Run run = (endsEarly ? simulation.endingEarly(isFailure) : simulation).run(seed, trace);
-      lookForExcuse(sweep, run);
+      withholdVerdictIfMachineWasBusy(sweep, run);
       return run;
     }
     sweep.setInterventions(spec.interventions()); // The clicks of an earlier run do not carry over.
@@ -232,6 +232,7 @@ public final class ProcessSession {
     Trace interventionLog =
         new InterventionLog(
             spec.interventions(),
+            simulation.test().timeLimit(),
             actions -> {
               sweep.setInterventions(actions);
               recording.setReplayCommand(sweep.testCase().replayCommand(seed));
@@ -240,7 +241,7 @@ public final class ProcessSession {
         simulation
             .directed(liveRun::setInterventionHandler)
             .run(seed, Trace.all(trace, interventionLog, recording.trace()));
-    lookForExcuse(sweep, run);
+    withholdVerdictIfMachineWasBusy(sweep, run);
     OutputWriter.finish(recording, sweep, run);
     writer.updateIfFailed(sweep, run, recording, /* rewriteFiles= */ () -> {});
     return run;
@@ -250,7 +251,7 @@ public final class ProcessSession {
    * Ends the sweep if the machine was too busy. The run's files must wait, because they state the
    * verdict.
    */
-  private static void lookForExcuse(Sweep sweep, Run run) {
+  private static void withholdVerdictIfMachineWasBusy(Sweep sweep, Run run) {
     Optional<String> excuse = BusyMachine.blame(run, sweep.limits());
     if (excuse.isPresent()) {
       sweep.endWithoutVerdict();
