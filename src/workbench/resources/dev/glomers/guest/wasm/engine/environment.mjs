@@ -5,7 +5,7 @@ import { language } from "./language.mjs";
 /** A guest's working directory, which is also its home directory. */
 export const GUEST_DIRECTORY = "/tmp";
 
-/** The empty directory that a node may keep its files in. No directory of the host stands for it. */
+/** An empty directory for the files of a node, which stands for no directory of the host. */
 export const DATA_DIRECTORY = "/glomers-data";
 
 /** @type {[string, string][]} */
