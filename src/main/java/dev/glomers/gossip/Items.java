@@ -31,12 +31,6 @@ public interface Items extends Observed {
   default void stable(String incarnation, int length) {}
 
   /**
-   * The engine never stops replicating, and so never calls this method. The method remains because
-   * released programs override it.
-   */
-  default void stopped(String cause) {}
-
-  /**
    * Returns whether the engine should find out which items every node holds, and report them to
    * {@link #stable}. In a cluster of n nodes, this costs n more messages after the last item.
    */

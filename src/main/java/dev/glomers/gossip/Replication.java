@@ -458,19 +458,4 @@ public final class Replication implements Observed {
     membership.checkInvariants(always);
     persister.coveragePoints(always);
   }
-
-  /** The original name of {@link #incarnation}, which released programs call. */
-  public String origin() {
-    return incarnation();
-  }
-
-  /** The original name of {@link #whenAllReplicated}, which released programs call. */
-  public CompletionStage<Void> safe() {
-    return whenAllReplicated();
-  }
-
-  /** The original name of {@link #recoverAcknowledgedItems}, which released programs call. */
-  public CompletionStage<Void> informed() {
-    return recoverAcknowledgedItems();
-  }
 }

@@ -1,15 +1,11 @@
 package dev.glomers.node;
 
 import dev.glomers.runtime.KvClient;
-import dev.glomers.runtime.LinKv;
-import dev.glomers.runtime.LwwKv;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Scheduler;
-import dev.glomers.runtime.SeqKv;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
-import dev.glomers.runtime.TsoClient;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -35,32 +31,20 @@ final class NodeBeans {
 
   @Produces
   @Store("seq-kv")
-  @SeqKv
-  @SuppressWarnings("deprecation") // Older challenges still use the SeqKv qualifier.
   KvClient seqKv(MessageBus bus, Scheduler scheduler) {
     return new KvClient("seq-kv", bus, scheduler);
   }
 
   @Produces
   @Store("lin-kv")
-  @LinKv
-  @SuppressWarnings("deprecation") // Older challenges still use the LinKv qualifier.
   KvClient linKv(MessageBus bus, Scheduler scheduler) {
     return new KvClient("lin-kv", bus, scheduler);
   }
 
   @Produces
   @Store("lww-kv")
-  @LwwKv
-  @SuppressWarnings("deprecation") // Older challenges still use the LwwKv qualifier.
   KvClient lwwKv(MessageBus bus, Scheduler scheduler) {
     return new KvClient("lww-kv", bus, scheduler);
-  }
-
-  @Produces
-  @SuppressWarnings("deprecation") // Older challenges still inject a TsoClient.
-  TsoClient tso(MessageBus bus) {
-    return new TsoClient(bus, Duration.ofSeconds(1));
   }
 
   @Produces

@@ -233,8 +233,7 @@ public final class Json {
     System.arraycopy(text, 0, target, offset, text.length);
   }
 
-  @SuppressWarnings("ProtectedMembersInFinalClass") // The released API lists it as protected.
-  protected void writeTo(JsonWriter out) {
+  void writeTo(JsonWriter out) {
     out.raw(text);
   }
 

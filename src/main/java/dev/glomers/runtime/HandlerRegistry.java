@@ -15,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +29,7 @@ final class HandlerRegistry implements Handlers {
    */
   private final Map<String, Handler<?>> handlers = new ConcurrentHashMap<>();
 
-  private final List<Consumer<Invariants>> invariantChecks = new ArrayList<>();
-  private final List<Supplier<Map<String, ?>>> stateSuppliers = new ArrayList<>();
+  private final List<Observed> observed = new ArrayList<>();
   private final List<ExitTask> exitTasks = new ArrayList<>();
   private final Scheduler scheduler;
 
@@ -154,15 +152,8 @@ final class HandlerRegistry implements Handlers {
   }
 
   @Override
-  @Deprecated
-  public void always(Consumer<Invariants> invariants) {
-    invariantChecks.add(invariants);
-  }
-
-  @Override
-  @Deprecated
-  public void shows(Supplier<Map<String, ?>> state) {
-    stateSuppliers.add(state);
+  public void observe(Observed component) {
+    observed.add(component);
   }
 
   /** Returns the handler for a message type, or null if there is none. Safe on any thread. */
@@ -171,16 +162,16 @@ final class HandlerRegistry implements Handlers {
   }
 
   void checkInvariants(Invariants checker) {
-    for (Consumer<Invariants> check : invariantChecks) {
-      check.accept(checker);
+    for (Observed component : observed) {
+      component.invariants(checker);
     }
   }
 
-  /** Returns the entries of all registered state suppliers, merged in the order of registration. */
+  /** Returns the state of all observed components, merged in the order of registration. */
   Map<String, Object> displayedState() {
     Map<String, Object> state = new LinkedHashMap<>();
-    for (Supplier<Map<String, ?>> supplier : stateSuppliers) {
-      state.putAll(supplier.get());
+    for (Observed component : observed) {
+      state.putAll(component.shows());
     }
     return state;
   }
@@ -188,7 +179,6 @@ final class HandlerRegistry implements Handlers {
   void clear() {
     handlers.clear();
     exitTasks.clear();
-    invariantChecks.clear();
-    stateSuppliers.clear();
+    observed.clear();
   }
 }

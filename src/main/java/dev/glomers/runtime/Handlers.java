@@ -3,13 +3,11 @@ package dev.glomers.runtime;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,13 +65,6 @@ public interface Handlers {
    * for one message type. Further messages are dropped, as a network might drop them.
    */
   int MAX_BUFFERED_MESSAGES = 1000;
-
-  /**
-   * The former name of {@link #MAX_BUFFERED_MESSAGES}.
-   *
-   * @deprecated Use {@link #MAX_BUFFERED_MESSAGES}.
-   */
-  @Deprecated int MOST_EARLY = MAX_BUFFERED_MESSAGES;
 
   /** Registers a handler that maps a request to its reply, or to a stage of its reply. */
   default <Q extends Record> void request(Class<Q> bodyType, Function<Q, ?> handler) {
@@ -167,25 +158,5 @@ public interface Handlers {
    * uses, such as the gossip engine. A challenge that itself implements {@link Observed} is
    * registered automatically.
    */
-  @SuppressWarnings("deprecation") // Older implementations override only always and shows.
-  default void observe(Observed component) {
-    always(component::invariants);
-    shows(component::shows);
-  }
-
-  /**
-   * Registers a callback that states invariants, like {@link Observed#invariants}.
-   *
-   * @deprecated Implement {@link Observed} instead.
-   */
-  @Deprecated
-  default void always(Consumer<Invariants> invariants) {}
-
-  /**
-   * Registers a supplier of state for the visualizer to display, like {@link Observed#shows}.
-   *
-   * @deprecated Implement {@link Observed} instead.
-   */
-  @Deprecated
-  default void shows(Supplier<Map<String, ?>> state) {}
+  default void observe(Observed component) {}
 }

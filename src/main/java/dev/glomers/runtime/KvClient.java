@@ -54,9 +54,6 @@ public final class KvClient {
   private final Scheduler scheduler;
   private final OnTimeout onTimeout;
 
-  /** The timeout for every request, or null to use the message bus's adaptive timeout. */
-  private final @Nullable Duration fixedTimeout;
-
   private enum OnTimeout {
     FAIL,
     RESEND
@@ -82,31 +79,14 @@ public final class KvClient {
    * @param service the store's address: {@code lin-kv}, {@code seq-kv} or {@code lww-kv}
    */
   public KvClient(String service, MessageBus bus, Scheduler scheduler) {
-    this(service, bus, scheduler, OnTimeout.FAIL, null);
+    this(service, bus, scheduler, OnTimeout.FAIL);
   }
 
-  /**
-   * Creates a client with a fixed timeout.
-   *
-   * @deprecated Use {@link #KvClient(String, MessageBus, Scheduler)}, whose timeout adapts to the
-   *     store's round-trip time.
-   */
-  @Deprecated
-  public KvClient(String service, MessageBus bus, Scheduler scheduler, Duration timeout) {
-    this(service, bus, scheduler, OnTimeout.FAIL, timeout);
-  }
-
-  private KvClient(
-      String service,
-      MessageBus bus,
-      Scheduler scheduler,
-      OnTimeout onTimeout,
-      @Nullable Duration fixedTimeout) {
+  private KvClient(String service, MessageBus bus, Scheduler scheduler, OnTimeout onTimeout) {
     this.service = service;
     this.bus = bus;
     this.scheduler = scheduler;
     this.onTimeout = onTimeout;
-    this.fixedTimeout = fixedTimeout;
   }
 
   /**
@@ -124,7 +104,7 @@ public final class KvClient {
    * zero. Use the ordinary client for such a function.
    */
   public KvClient untilAnswered() {
-    return new KvClient(service, bus, scheduler, OnTimeout.RESEND, null);
+    return new KvClient(service, bus, scheduler, OnTimeout.RESEND);
   }
 
   /** Reads the value of a key as the given type. The result is empty if the key does not exist. */
@@ -373,11 +353,7 @@ public final class KvClient {
     return request(cas, CasOk.class).thenAccept(unused -> {});
   }
 
-  @SuppressWarnings("deprecation") // The deprecated constructor needs the fixed-timeout request.
   private <R extends Record> CompletionStage<R> request(Record body, Class<R> replyType) {
-    if (fixedTimeout != null) {
-      return bus.request(service, body, replyType, fixedTimeout);
-    }
     return onTimeout == OnTimeout.RESEND
         ? bus.requestUntilAnswered(service, body, replyType)
         : bus.request(service, body, replyType);

@@ -44,19 +44,6 @@ public interface MessageBus {
   <R extends Record> CompletionStage<R> request(String dest, Record body, Class<R> replyType);
 
   /**
-   * Sends a request with a fixed timeout. The default implementation has no clock, so it ignores
-   * the timeout and calls {@link #request(String, Record, Class)}.
-   *
-   * @deprecated Use {@link #request(String, Record, Class)}, whose timeout adapts to the
-   *     destination's round-trip time.
-   */
-  @Deprecated
-  default <R extends Record> CompletionStage<R> request(
-      String dest, Record body, Class<R> replyType, Duration timeout) {
-    return request(dest, body, replyType);
-  }
-
-  /**
    * Sends a request and resends it after each timeout until a reply arrives. The first reply
    * completes the stage, even if it is a late reply to an earlier attempt. The receiver may execute
    * the request several times, so the request should be idempotent.

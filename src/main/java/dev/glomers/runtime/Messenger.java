@@ -62,20 +62,13 @@ public final class Messenger implements MessageBus {
   @Override
   public <R extends Record> CompletionStage<R> request(
       String dest, Record body, Class<R> replyType) {
-    return call(new Rpc<>(dest, body, replyType, OnTimeout.FAIL), null);
-  }
-
-  @Deprecated
-  @Override
-  public <R extends Record> CompletionStage<R> request(
-      String dest, Record body, Class<R> replyType, Duration timeout) {
-    return call(new Rpc<>(dest, body, replyType, OnTimeout.FAIL), timeout);
+    return call(new Rpc<>(dest, body, replyType, OnTimeout.FAIL));
   }
 
   @Override
   public <R extends Record> CompletionStage<R> requestUntilAnswered(
       String dest, Record body, Class<R> replyType) {
-    return call(new Rpc<>(dest, body, replyType, OnTimeout.RESEND), null);
+    return call(new Rpc<>(dest, body, replyType, OnTimeout.RESEND));
   }
 
   @Override
@@ -88,24 +81,24 @@ public final class Messenger implements MessageBus {
     requestAges.recordLatencyBound(maxLatency);
   }
 
-  private <R> CompletionStage<R> call(Rpc<R> rpc, @Nullable Duration fixedTimeout) {
-    sendAttempt(rpc, fixedTimeout);
+  private <R> CompletionStage<R> call(Rpc<R> rpc) {
+    sendAttempt(rpc);
     return rpc.result();
   }
 
-  private void sendAttempt(Rpc<?> rpc, @Nullable Duration fixedTimeout) {
+  private void sendAttempt(Rpc<?> rpc) {
     String self = requireNodeId();
-    long msgId = registerAttempt(rpc, fixedTimeout);
+    long msgId = registerAttempt(rpc);
     transmit(self, rpc.dest(), msgId, null, rpc.body(), null);
   }
 
   /** Starts the timer for the timeout of a new attempt, and returns the attempt's message ID. */
-  private synchronized long registerAttempt(Rpc<?> rpc, @Nullable Duration fixedTimeout) {
+  private synchronized long registerAttempt(Rpc<?> rpc) {
     long msgId = allocateMsgId();
     Duration sentAt = scheduler.now();
     AdaptiveTimeout destTimeout =
         timeoutsByDest.computeIfAbsent(rpc.dest(), unused -> new AdaptiveTimeout(sentAt));
-    Duration timeout = fixedTimeout != null ? fixedTimeout : destTimeout.current();
+    Duration timeout = destTimeout.current();
     Scheduler.Timer timer =
         scheduler.after(
             timeout,
@@ -115,7 +108,7 @@ public final class Messenger implements MessageBus {
               if (rpc.onTimeout() == OnTimeout.FAIL) {
                 rpc.failWithTimeout(timeout);
               } else if (!rpc.result().isDone()) {
-                sendAttempt(rpc, fixedTimeout);
+                sendAttempt(rpc);
               }
             });
     attempts.put(msgId, new Attempt(rpc, sentAt, destTimeout, timer));

@@ -23,9 +23,6 @@
  *       and display a node's internal state.
  * </ul>
  *
- * <p>{@code TsoClient} and the qualifiers {@code SeqKv}, {@code LinKv} and {@code LwwKv} are
- * deprecated, and remain for released programs. {@link Store} replaces those qualifiers.
- *
  * <h2>Threads</h2>
  *
  * <p>All handlers and timers of a node run on its event loop, one at a time, and the stages of

@@ -179,11 +179,11 @@ class AcknowledgementTest {
     GossipCluster cluster = cluster(Topology.STAR, Acknowledge.REPLICATED);
     CompletableFuture<Void> acknowledged = add(cluster, 1);
     CompletableFuture<Void> earlierItemsSafe =
-        cluster.gossip(1).replication().safe().toCompletableFuture();
+        cluster.gossip(1).replication().whenAllReplicated().toCompletableFuture();
     assertThat(earlierItemsSafe).isNotDone();
     cluster.run(SOON);
     assertThat(acknowledged).isDone();
     assertThat(earlierItemsSafe).isDone();
-    assertThat(cluster.gossip(1).replication().safe().toCompletableFuture()).isDone();
+    assertThat(cluster.gossip(1).replication().whenAllReplicated().toCompletableFuture()).isDone();
   }
 }

@@ -72,21 +72,22 @@ class GossipTest {
   @Test
   void incarnationNumberComesFromWallClockWithoutPersistence() {
     scheduler.setWallClock(Instant.ofEpochMilli(5000));
-    String origin = start(gossip("memory", "received")).join().origin();
+    String origin = start(gossip("memory", "received")).join().incarnation();
     assertThat(Incarnations.numberOf(origin)).isBetween(5000L * 1024, 5001L * 1024 - 1);
   }
 
   @Test
   void newLogStartsEmptyWhenStabilityIsNotTracked() {
     Replication replication = start(gossip("memory", "received")).join();
-    assertThat(replication.length(replication.origin())).isZero();
+    assertThat(replication.length(replication.incarnation())).isZero();
   }
 
   @Test
   void gapInBatchFailsWhenApplicationNeverDropsItems() {
     Replication replication = start(gossip("memory", "received")).join();
     List<Extent> log = List.of(new Extent("n2.1", 1, List.of(Json.of(2))));
-    Batch gap = batchFrom("n2.1").hub("n1").to(replication.origin()).end(2).at(1).log(log).build();
+    Batch gap =
+        batchFrom("n2.1").hub("n1").to(replication.incarnation()).end(2).at(1).log(log).build();
     assertThatThrownBy(() -> replication.onBatch("n2", gap))
         .isInstanceOf(IllegalStateException.class);
   }

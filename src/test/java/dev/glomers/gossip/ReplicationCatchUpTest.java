@@ -27,7 +27,7 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   @Test
   void informedCompletesOnceTheOnlySilentPeerIsSuspected() {
     Replication node = startNode(Topology.MESH, Acknowledge.REACHABLE);
-    var informed = node.informed().toCompletableFuture();
+    var informed = node.recoverAcknowledgedItems().toCompletableFuture();
     deliverSyncReply(node, "n0");
     assertThat(informed).isNotDone();
     time.advance(Duration.ofSeconds(30));
@@ -37,7 +37,7 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   @Test
   void informedNeedsNoPeerAtTheLevelStored() {
     Replication node = startNode(Topology.MESH, Acknowledge.STORED);
-    assertThat(node.informed().toCompletableFuture()).isDone();
+    assertThat(node.recoverAcknowledgedItems().toCompletableFuture()).isDone();
     assertThat(sent).isEmpty();
   }
 
@@ -59,7 +59,7 @@ class ReplicationCatchUpTest extends ScriptedPeers {
   @Test
   void informedStaysPendingUntilAtLeastOnePeerReplies() {
     Replication node = startNode(Topology.MESH, Acknowledge.REPLICATED);
-    var informed = node.informed().toCompletableFuture();
+    var informed = node.recoverAcknowledgedItems().toCompletableFuture();
     time.advance(Duration.ofSeconds(30));
     assertThat(informed).isNotDone();
     deliverSyncReply(node, "n2");

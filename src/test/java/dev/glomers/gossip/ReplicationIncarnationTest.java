@@ -67,10 +67,10 @@ class ReplicationIncarnationTest extends ScriptedPeers {
     wantStability = true;
     Replication node = startMeshNode();
     deliverEmptyBatch(node, "n0");
-    assertThat(node.origin()).isEqualTo("n1.1");
+    assertThat(node.incarnation()).isEqualTo("n1.1");
     assertThat(node.length("n1.1")).isZero();
     node.onBatch("n0", timedBatchFrom("n0").to("n1.8").build());
-    assertThat(Incarnations.isNewer(node.origin(), "n1.8")).isTrue();
-    assertThat(node.length(node.origin())).isEqualTo(1);
+    assertThat(Incarnations.isNewer(node.incarnation(), "n1.8")).isTrue();
+    assertThat(node.length(node.incarnation())).isEqualTo(1);
   }
 }

@@ -146,7 +146,7 @@ class ReplicationRepairTest extends ScriptedPeers {
   void batchFromSuspectTriggersSyncRequestAndOnlyTheReplyClearsSuspicion() {
     Replication node = startNode(Topology.MESH, Acknowledge.REACHABLE);
     deliverEmptyBatch(node, "n2");
-    node.informed();
+    node.recoverAcknowledgedItems();
     deliverSyncReply(node, "n0");
     for (int step = 0; step < 300; step++) {
       if (advanceMillis(100).contains("sync request to n0")) {

@@ -28,9 +28,9 @@ class StabilityTest {
   void itemBecomesStableEverywhereWithinFiveIntervalsUnderLoad(Topology topology) {
     GossipCluster cluster = cluster(5, topology);
     cluster.addItems(200, Duration.ofSeconds(2));
-    int end = cluster.gossip(4).replication().length(cluster.gossip(4).replication().origin());
+    int end = cluster.gossip(4).replication().length(cluster.gossip(4).replication().incarnation());
     cluster.addItems(50, Duration.ofMillis(500));
-    String origin = cluster.gossip(4).replication().origin();
+    String origin = cluster.gossip(4).replication().incarnation();
     assertThat(cluster.nodes()).allMatch(node -> node.stableLength(origin) >= end);
     cluster.assertNoViolations();
   }

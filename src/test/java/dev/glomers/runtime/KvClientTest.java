@@ -258,17 +258,6 @@ class KvClientTest {
     assertThat(node.drainSent()).hasSize(2);
   }
 
-  @Test
-  @SuppressWarnings("deprecation") // Tests the deprecated constructor, which is still released.
-  void clientWithAFixedTimeoutWaitsExactlyThatLong() {
-    KvClient fixedTimeoutKv = new KvClient("lin-kv", node.bus(), scheduler, Duration.ofSeconds(9));
-    CompletionStage<Void> write = fixedTimeoutKv.write("k", 1);
-    scheduler.advance(Duration.ofMillis(8999));
-    assertThat(outcome(write)).isEqualTo("pending");
-    scheduler.advance(Duration.ofMillis(1));
-    assertThat(outcome(write)).isEqualTo("error 0");
-  }
-
   /** Starts an update of the value 5, and lets its cas time out so that it reads the key again. */
   private CompletionStage<Long> updateWithUnansweredCas(LongUnaryOperator change) {
     CompletionStage<Long> update =

@@ -9,13 +9,9 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
-import dev.glomers.runtime.LinKv;
-import dev.glomers.runtime.LwwKv;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
-import dev.glomers.runtime.SeqKv;
 import dev.glomers.runtime.Store;
-import dev.glomers.runtime.TsoClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -73,32 +69,29 @@ class WiringTest {
         .hasMessageContaining("the constructor of " + UnqualifiedStore.class.getName());
   }
 
-  /** A challenge that sends one request through each deprecated way to inject a service client. */
-  @SuppressWarnings("deprecation") // The deprecated qualifiers are the subject of the test.
-  static final class DeprecatedQualifiers implements Challenge {
+  static final class AllStores implements Challenge {
     private final List<KvClient> stores;
-    private final TsoClient tso;
 
-    DeprecatedQualifiers(
-        @SeqKv KvClient seq, @LinKv KvClient lin, @LwwKv KvClient lww, TsoClient tso) {
+    AllStores(
+        @Store("seq-kv") KvClient seq,
+        @Store("lin-kv") KvClient lin,
+        @Store("lww-kv") KvClient lww) {
       this.stores = List.of(seq, lin, lww);
-      this.tso = tso;
     }
 
     @Override
     public void start(Cluster cluster, Handlers on) {
       stores.forEach(store -> store.write("k", 1));
-      tso.next();
     }
   }
 
   @Test
-  void deprecatedQualifiersInjectClientsOfTheMatchingServices() {
-    NodeFactory nodes = Wiring.of(Parts.find().get("1-echo"), DeprecatedQualifiers.class);
+  void storeQualifiersInjectClientsOfTheMatchingServices() {
+    NodeFactory nodes = Wiring.of(Parts.find().get("1-echo"), AllStores.class);
     TestCluster<Challenge> cluster = new TestCluster<>(1, nodes::create);
     cluster.run(Duration.ofSeconds(1));
     assertThat(cluster.sent())
         .extracting(Message::dest)
-        .containsSubsequence("seq-kv", "lin-kv", "lww-kv", "lin-tso");
+        .containsSubsequence("seq-kv", "lin-kv", "lww-kv");
   }
 }

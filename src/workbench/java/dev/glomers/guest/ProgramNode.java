@@ -75,10 +75,8 @@ public abstract class ProgramNode extends ServerNode {
     return startCount;
   }
 
-  // The next four names are released API of ServerNode. They mean start, kill, pause and resume.
-
   @Override
-  protected final void begin() {
+  protected final void onStart() {
     startCount++;
     ready = false;
     startProgram();
@@ -86,50 +84,52 @@ public abstract class ProgramNode extends ServerNode {
   }
 
   @Override
-  protected final void end() {
+  protected final void onKill() {
     killProgram();
   }
 
   @Override
-  protected final void halt() {
+  protected final void onPause() {
     pausedDuringInit = true;
     pauseProgram();
   }
 
   @Override
-  protected final void proceed() {
+  protected final void onResume() {
     resumeProgram();
   }
 
   /** Ends the run if {@code init} gets no reply in time. A pause restarts the timer. */
   private void startInitTimer(int incarnation) {
     pausedDuringInit = false;
-    world.clock.after(
-        initTimeout.toNanos(),
-        () -> {
-          if (incarnation == startCount && isAlive() && !ready) {
-            if (pausedDuringInit || isPaused()) {
-              startInitTimer(incarnation);
-            } else {
-              abortRun(
-                  new ProtocolViolation.InitTimedOut(
-                      id(),
-                      initTimeout.toSeconds(),
-                      unterminatedLine(),
-                      isComputing(),
-                      lastStderrLines()));
-            }
-          }
-        });
+    world
+        .clock()
+        .after(
+            initTimeout.toNanos(),
+            () -> {
+              if (incarnation == startCount && isAlive() && !ready) {
+                if (pausedDuringInit || isPaused()) {
+                  startInitTimer(incarnation);
+                } else {
+                  abortRun(
+                      new ProtocolViolation.InitTimedOut(
+                          id(),
+                          initTimeout.toSeconds(),
+                          unterminatedLine(),
+                          isComputing(),
+                          lastStderrLines()));
+                }
+              }
+            });
   }
 
   @Override
-  protected final void initialised(@Nullable Throwable failure) {
+  protected final void onInitCompleted(@Nullable Throwable failure) {
     if (failure == null) {
       ready = true;
     } else {
       // An exception thrown here would be swallowed by the future of the reply.
-      world.clock.post(() -> onSetUpFailed("init", failure));
+      world.clock().post(() -> onSetUpFailed("init", failure));
     }
   }
 
@@ -197,8 +197,10 @@ public abstract class ProgramNode extends ServerNode {
       return;
     }
     long timeNanos = world.nowNanos();
-    world.clock.after(
-        STACK_TRACE_DELAY.toNanos(),
-        () -> world.trace().raised(timeNanos, id(), error.headline(), error.frames()));
+    world
+        .clock()
+        .after(
+            STACK_TRACE_DELAY.toNanos(),
+            () -> world.trace().raised(timeNanos, id(), error.headline(), error.frames()));
   }
 }

@@ -2,13 +2,11 @@ package dev.glomers.part;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.BiPredicate;
 
 /**
@@ -140,76 +138,5 @@ public record Figures(Map<Figure, Double> values) {
           }
         });
     return descriptions;
-  }
-
-  /**
-   * Returns the number of messages between servers per client operation, if this set has that
-   * figure.
-   *
-   * @deprecated Call {@link #find} with {@link Figure#MSGS_PER_OP}.
-   */
-  @Deprecated
-  public OptionalDouble msgsPerOp() {
-    return findNumber(Figure.MSGS_PER_OP);
-  }
-
-  /**
-   * Returns the number of all messages per client operation, if this set has that figure.
-   *
-   * @deprecated Call {@link #find} with {@link Figure#ALL_MSGS_PER_OP}.
-   */
-  @Deprecated
-  public OptionalDouble allMsgsPerOp() {
-    return findNumber(Figure.ALL_MSGS_PER_OP);
-  }
-
-  /**
-   * Returns the fraction of the client operations that succeeded, if this set has that figure.
-   *
-   * @deprecated Call {@link #find} with {@link Figure#AVAILABILITY}.
-   */
-  @Deprecated
-  public OptionalDouble availability() {
-    return findNumber(Figure.AVAILABILITY);
-  }
-
-  /**
-   * Returns the median latency, if this set has that figure.
-   *
-   * @deprecated Call {@link #find} with {@link Figure#LATENCY_MEDIAN}.
-   */
-  @Deprecated
-  public Optional<Duration> latencyMedian() {
-    return findDuration(Figure.LATENCY_MEDIAN);
-  }
-
-  /**
-   * Returns the maximum latency, if this set has that figure.
-   *
-   * @deprecated Call {@link #find} with {@link Figure#LATENCY_MAX}.
-   */
-  @Deprecated
-  public Optional<Duration> latencyMax() {
-    return findDuration(Figure.LATENCY_MAX);
-  }
-
-  /**
-   * Returns the longest time for which an acknowledged write stayed invisible, if this set has that
-   * figure.
-   *
-   * @deprecated Call {@link #find} with {@link Figure#WORST_LAG}.
-   */
-  @Deprecated
-  public Optional<Duration> worstLag() {
-    return findDuration(Figure.WORST_LAG);
-  }
-
-  private OptionalDouble findNumber(Figure figure) {
-    Double value = values.get(figure);
-    return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
-  }
-
-  private Optional<Duration> findDuration(Figure figure) {
-    return find(figure).map(millis -> Duration.ofNanos(Math.round(millis * NANOS_PER_MILLI)));
   }
 }

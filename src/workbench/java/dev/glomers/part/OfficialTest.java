@@ -13,9 +13,9 @@ import java.util.Optional;
  * The parameters of any test, official or not: a workload and the values of its {@linkplain
  * TestOption options}, with the names and units of the command {@code maelstrom test}.
  *
- * <p>The name is released API, and is narrower than the meaning. Only the instances from {@link
- * Part#tests} are official tests. A test with the user's options, a random test of a swarm and a
- * shrunk test are instances of this record too.
+ * <p>The name is narrower than the meaning. Only the instances from {@link Part#tests} are official
+ * tests. A test with the user's options, a random test of a swarm and a shrunk test are instances
+ * of this record too.
  *
  * <pre>{@code
  * OfficialTest official = Parts.find().get("3d").tests().get(0);
@@ -54,48 +54,6 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       throw TestOption.AVAILABILITY.invalidValue(
           "out of range", get(TestOption.AVAILABILITY) + " (allowed: 0 to 1, or total)");
     }
-  }
-
-  /**
-   * Creates a test from a value for each of Maelstrom's options.
-   *
-   * @deprecated Use the builder from {@link #of}, which has defaults.
-   */
-  @Deprecated
-  public OfficialTest(
-      String workload,
-      int nodeCount,
-      String concurrency,
-      double rate,
-      int timeLimit,
-      int latency,
-      String latencyDist,
-      String topology,
-      List<String> nemesis,
-      double nemesisInterval,
-      Optional<String> availability,
-      List<String> consistencyModels,
-      int keyCount,
-      int maxTxnLength,
-      int maxWritesPerKey) {
-    this(
-        workload,
-        of(workload)
-            .nodeCount(nodeCount)
-            .concurrency(concurrency)
-            .rate(rate)
-            .timeLimit(timeLimit)
-            .latency(latency)
-            .latencyDist(latencyDist)
-            .topology(topology)
-            .nemesis(nemesis)
-            .nemesisInterval(nemesisInterval)
-            .availability(availability)
-            .consistencyModels(consistencyModels)
-            .keyCount(keyCount)
-            .maxTxnLength(maxTxnLength)
-            .maxWritesPerKey(maxWritesPerKey)
-            .values);
   }
 
   private <T> void requireInRange(TestOption<T> option) {

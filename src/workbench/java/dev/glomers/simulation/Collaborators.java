@@ -4,9 +4,7 @@ import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
-import dev.glomers.runtime.TsoClient;
 import jakarta.inject.Provider;
-import java.time.Duration;
 
 /**
  * The dependencies that a simulated node offers to its challenge, in place of those that CDI
@@ -32,48 +30,5 @@ public record Collaborators(MessageBus bus, Scheduler scheduler, Provider<Storag
   /** Returns a client of the key-value store {@code lin-kv}, {@code seq-kv} or {@code lww-kv}. */
   public KvClient store(String name) {
     return new KvClient(name, bus, scheduler);
-  }
-
-  /**
-   * Returns a client of the timestamp oracle {@code lin-tso}, with a timeout of one second.
-   *
-   * @deprecated This method exists only for challenges that use the deprecated {@link TsoClient}.
-   */
-  @Deprecated
-  public TsoClient tso() {
-    return new TsoClient(bus, Duration.ofSeconds(1));
-  }
-
-  /**
-   * Returns a client of the sequentially consistent key-value store.
-   *
-   * @deprecated Use {@link #store store("seq-kv")}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
-  public KvClient seqKv() {
-    return store("seq-kv");
-  }
-
-  /**
-   * Returns a client of the linearizable key-value store.
-   *
-   * @deprecated Use {@link #store store("lin-kv")}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
-  public KvClient linKv() {
-    return store("lin-kv");
-  }
-
-  /**
-   * Returns a client of the last-write-wins key-value store.
-   *
-   * @deprecated Use {@link #store store("lww-kv")}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
-  public KvClient lwwKv() {
-    return store("lww-kv");
   }
 }

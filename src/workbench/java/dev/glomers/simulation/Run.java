@@ -72,44 +72,6 @@ public record Run(
     Optional<History> history,
     Optional<Plan> plan,
     MaelstromVerdict maelstrom) {
-  /**
-   * Creates a result whose anomalies alone decide the verdict that Maelstrom would give.
-   *
-   * @param unchecked the descriptions of the skipped checks
-   */
-  public Run(
-      long seed,
-      List<Anomaly> anomalies,
-      List<String> unchecked,
-      Map<String, Number> figures,
-      Optional<Latency> latency,
-      int operations,
-      long messages,
-      long serverMessages,
-      double availability,
-      Map<String, Long> effects,
-      SortedMap<String, Boolean> situations,
-      List<String> log,
-      Optional<History> history,
-      Optional<Plan> plan) {
-    this(
-        seed,
-        anomalies,
-        unchecked.stream().map(SkippedCheck::ofDescription).toList(),
-        figures,
-        latency,
-        operations,
-        messages,
-        serverMessages,
-        availability,
-        effects,
-        situations,
-        log,
-        history,
-        plan,
-        MaelstromVerdict.NO_OBJECTION);
-  }
-
   /** Returns the descriptions of the {@link #skippedChecks}. */
   public List<String> unchecked() {
     return skippedChecks.stream().map(SkippedCheck::description).toList();

@@ -117,16 +117,6 @@ public final class Simulation {
     return new Simulation(test, platform);
   }
 
-  /**
-   * Creates a simulation on a platform that implements the deprecated interface.
-   *
-   * @deprecated Use {@link #of(OfficialTest, Platform)}.
-   */
-  @Deprecated
-  public static Simulation of(OfficialTest test, dev.glomers.simulation.Platform platform) {
-    return of(test, new PlatformAdapter(platform));
-  }
-
   /** Returns a copy in which the faults end, at the time limit, only for the selected nodes. */
   public Simulation healing(Heal nodes) {
     return withOption(TestOption.HEAL, nodes.toString());
@@ -322,17 +312,6 @@ public final class Simulation {
   /** Runs the test with one seed, and reports every event to a trace as it happens. */
   public Run run(long seed, Trace trace) {
     return execute(() -> prepare(seed, trace).run());
-  }
-
-  /**
-   * Runs the test with a trace that implements the deprecated interface.
-   *
-   * @deprecated Use {@link #run(long, Trace)}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
-  public Run run(long seed, dev.glomers.simulation.Trace trace) {
-    return run(seed, (Trace) trace);
   }
 
   /** Returns the same result as {@code run(seed).withoutHistory()}, without building the plan. */

@@ -38,23 +38,25 @@ final class Startup {
     } else {
       world.network().delayClientRequests(node -> drawRequestDelayNanos("init", node));
       servers.nodes().forEach(this::scheduleLaunch);
-      world.clock.runUntil(world.nowNanos() + fifthNanos);
+      world.clock().runUntil(world.nowNanos() + fifthNanos);
     }
     long sufficientNanos = ServerNode.MAX_STARTUP_NANOS + TimeUnit.SECONDS.toNanos(1) + fifthNanos;
-    world.clock.runUntilSettled(sufficientNanos, servers::areAllNodesReady);
+    world.clock().runUntilSettled(sufficientNanos, servers::areAllNodesReady);
     world.network().delayClientRequests(node -> 0);
     clients.setUp(node -> drawRequestDelayNanos("set-up", node));
-    world.clock.forgetLag(); // No operation's latency has been measured yet.
+    world.clock().forgetLag(); // No operation's latency has been measured yet.
   }
 
   private void scheduleLaunch(ServerNode node) {
-    world.clock.after(
-        drawNanos("launch", node.id()),
-        () -> {
-          if (!node.isAlive()) { // A user may have started the node by hand.
-            node.start();
-          }
-        });
+    world
+        .clock()
+        .after(
+            drawNanos("launch", node.id()),
+            () -> {
+              if (!node.isAlive()) { // A user may have started the node by hand.
+                node.start();
+              }
+            });
   }
 
   private long drawRequestDelayNanos(String request, String node) {

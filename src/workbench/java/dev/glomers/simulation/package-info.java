@@ -6,7 +6,7 @@
  * <h2>Where to begin</h2>
  *
  * <p>Read {@link dev.glomers.simulation.Simulation} to learn how to run a test, and then {@code
- * Execution} to see how a run proceeds. These are all the current types of this package:
+ * Execution} to see how a run proceeds. These are all the types of this package:
  *
  * <ul>
  *   <li><b>A whole test:</b> {@code Simulation} runs it, and {@link dev.glomers.simulation.Run} is
@@ -22,22 +22,6 @@
  *       SimulatedPlatform} creates the nodes in this JVM, and {@code Caveats} limits the verdict if
  *       they use real time or threads.
  * </ul>
- *
- * <h2>Deprecated types, which a reader can skip</h2>
- *
- * <p>Programs written against the first release import six types from this package, so those types
- * cannot leave it. Each only forwards to its replacement, and {@code PlatformAdapter} lets a
- * simulation run on a deprecated {@code Platform}.
- *
- * <pre>
- * deprecated here                 replaced by the type of the same name in
- * Clock, Packet, Trace            simulation.network
- * Platform, ServerNode, World     simulation.world
- * </pre>
- *
- * <p>The current classes of this package import the replacements, and an import hides the type of
- * the same name in the package. {@code Trace} in {@code Execution}, for example, is {@code
- * network.Trace}. Only two deprecated overloads in {@code Simulation} accept a deprecated type.
  *
  * <h2>Subpackages</h2>
  *

@@ -5,7 +5,6 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
-import dev.glomers.runtime.TsoClient;
 import dev.glomers.simulation.injection.discovery.Bean;
 import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.ClassBean;
@@ -104,7 +103,6 @@ final class GraphCompiler {
     return storageProvider();
   }
 
-  @SuppressWarnings("deprecation") // Users' challenges may inject a TsoClient.
   private ValueEmitter builtInInstance(BuiltInBean.Kind kind, InjectionPoint point) {
     return switch (kind) {
       case MESSAGE_BUS -> collaborators.invokeVirtual("bus", MessageBus.class);
@@ -113,7 +111,6 @@ final class GraphCompiler {
       case SEQ_KV -> store("seq-kv");
       case LIN_KV -> store("lin-kv");
       case LWW_KV -> store("lww-kv");
-      case TSO -> collaborators.invokeVirtual("tso", TsoClient.class);
       case CONFIG_MAPPING ->
           part.invokeVirtual("config", Object.class, code.constant(point.rawType()));
       case CONFIG_PROPERTY -> property(point);

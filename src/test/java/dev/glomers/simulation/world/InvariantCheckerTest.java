@@ -8,6 +8,7 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
+import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.TestScheduler;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.Run;
@@ -225,7 +226,7 @@ class InvariantCheckerTest {
   }
 
   /** A unique-ID node whose IDs are a random prefix and the number of requests so far. */
-  private static final class CountingNode {
+  private static final class CountingNode implements Observed {
     private final Collaborators collaborators;
     private final NodeInvariants nodeInvariants;
     final String incarnationId;
@@ -238,11 +239,15 @@ class InvariantCheckerTest {
       this.incarnationId = Long.toString(collaborators.scheduler().random().nextLong());
     }
 
-    @SuppressWarnings("deprecation") // Also covers the released way to state invariants.
     void start(Cluster cluster, Handlers on) {
       this.cluster = cluster;
       on.request(Generate.class, generate -> new GenerateOk(incarnationId + count++));
-      on.always(invariants -> nodeInvariants.state(this, invariants));
+      on.observe(this);
+    }
+
+    @Override
+    public void invariants(Invariants invariants) {
+      nodeInvariants.state(this, invariants);
     }
 
     String self() {

@@ -83,15 +83,17 @@ final class ProcessNode extends ProgramNode {
             new StderrReader(program.language()));
     latest = next;
     startThread("start", () -> startAfter(previous, next));
-    world.clock.after(
-        Math.max(0, program.initTimeout().minus(CPU_SAMPLE_TIME).toNanos()),
-        () -> {
-          if (!isReady()) {
-            cpuTimeBeforeSample =
-                CompletableFuture.supplyAsync(
-                    next.process()::cpuTime, task -> startThread("cpu time", task));
-          }
-        });
+    world
+        .clock()
+        .after(
+            Math.max(0, program.initTimeout().minus(CPU_SAMPLE_TIME).toNanos()),
+            () -> {
+              if (!isReady()) {
+                cpuTimeBeforeSample =
+                    CompletableFuture.supplyAsync(
+                        next.process()::cpuTime, task -> startThread("cpu time", task));
+              }
+            });
   }
 
   @Override
@@ -112,10 +114,12 @@ final class ProcessNode extends ProgramNode {
     try {
       next.process().start(program.command(), started -> connect(next, started));
     } catch (IOException e) {
-      world.clock.post(
-          () -> {
-            throw new UncheckedIOException(e);
-          });
+      world
+          .clock()
+          .post(
+              () -> {
+                throw new UncheckedIOException(e);
+              });
     }
   }
 
@@ -135,7 +139,9 @@ final class ProcessNode extends ProgramNode {
   }
 
   private void readStdout(Incarnation incarnation, InputStream pipe) {
-    incarnation.stdout().readFrom(pipe, world.clock::post, line -> onStdoutLine(incarnation, line));
+    incarnation
+        .stdout()
+        .readFrom(pipe, world.clock()::post, line -> onStdoutLine(incarnation, line));
     checkForExitAfter(GRACE_AFTER_STDOUT_CLOSED, incarnation);
   }
 
@@ -148,7 +154,7 @@ final class ProcessNode extends ProgramNode {
   private void readStderr(Incarnation incarnation, InputStream pipe) {
     incarnation
         .stderr()
-        .readFrom(pipe, this::log, error -> world.clock.post(() -> traceError(error)));
+        .readFrom(pipe, this::log, error -> world.clock().post(() -> traceError(error)));
   }
 
   private void log(String line) {
@@ -159,8 +165,9 @@ final class ProcessNode extends ProgramNode {
   }
 
   private void checkForExitAfter(Duration gracePeriod, Incarnation incarnation) {
-    world.clock.post(
-        () -> world.clock.after(gracePeriod.toNanos(), () -> checkForExit(incarnation)));
+    world
+        .clock()
+        .post(() -> world.clock().after(gracePeriod.toNanos(), () -> checkForExit(incarnation)));
   }
 
   /** Reports a process that has exited or has closed its stdout, unless we have killed it. */

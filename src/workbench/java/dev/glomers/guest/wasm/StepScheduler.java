@@ -72,7 +72,7 @@ final class StepScheduler {
   void scheduleEndOfStep(Step.Result step, Runnable endStep) {
     waitsForInput = false;
     wakeNanos = NEVER;
-    nextEvent = world.clock.after(WasmTiming.stepNanos(step.elapsedNanos()), endStep);
+    nextEvent = world.clock().after(WasmTiming.stepNanos(step.elapsedNanos()), endStep);
   }
 
   /**
@@ -96,7 +96,7 @@ final class StepScheduler {
     if (timeNanos < wakeNanos) {
       wakeNanos = timeNanos;
       cancel();
-      nextEvent = world.clock.at(timeNanos, beginStep);
+      nextEvent = world.clock().at(timeNanos, beginStep);
     }
   }
 

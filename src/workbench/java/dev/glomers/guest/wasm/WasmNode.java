@@ -152,13 +152,15 @@ final class WasmNode extends ProgramNode {
       return;
     }
     int incarnation = startCount();
-    world.clock.after(
-        delayNanos,
-        () -> {
-          if (isAlive() && incarnation == startCount()) {
-            emit(line, origin);
-          }
-        });
+    world
+        .clock()
+        .after(
+            delayNanos,
+            () -> {
+              if (isAlive() && incarnation == startCount()) {
+                emit(line, origin);
+              }
+            });
     if (cluster.throttle().hasEndlessLoop(nowNanos())) {
       world.reportEndlessLoop();
     }

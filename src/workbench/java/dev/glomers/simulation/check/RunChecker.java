@@ -172,7 +172,7 @@ public final class RunChecker {
     List<SkippedCheck> skipped = new ArrayList<>(workload.skippedChecks());
     skipped.addAll(liveness.skippedChecks());
     skipped.addAll(world.invariantChecker().skippedChecks());
-    long maxLagMillis = world.clock.maxLagNanos() / NANOS_PER_MS;
+    long maxLagMillis = world.clock().maxLagNanos() / NANOS_PER_MS;
     if (maxLagMillis >= LAG_WARNING_MILLIS) {
       skipped.add(new SkippedCheck.MachineOverloaded(maxLagMillis));
     }

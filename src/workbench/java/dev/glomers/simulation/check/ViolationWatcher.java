@@ -70,7 +70,7 @@ public final class ViolationWatcher {
       Predicate<String> isWatchedKind,
       Consumer<Anomaly> onViolation) {
     this.test = test;
-    this.clock = world.clock;
+    this.clock = world.clock();
     this.protocolMonitor = world.protocolMonitor();
     this.servers = servers;
     this.clients = clients;

@@ -117,7 +117,7 @@ public final class Clients {
   public Clients(World world, Servers servers, OfficialTest test) {
     this.world = world;
     this.servers = servers;
-    clock = world.clock;
+    clock = world.clock();
     allowedOperations = test.find(TestOption.OPERATIONS).map(Set::copyOf);
     threadCount = test.clients();
     opensNewClients = test.find(TestOption.NEW_CLIENTS).orElse(false);

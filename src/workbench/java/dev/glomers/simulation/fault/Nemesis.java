@@ -172,7 +172,7 @@ public final class Nemesis {
       }
       toggleCount++;
       long intervalNanos = (long) drawInterval(meanIntervalNanos, intervalRandom);
-      world.clock.after(intervalNanos, this::toggle);
+      world.clock().after(intervalNanos, this::toggle);
     }
 
     private void startIfAllowed(int number) {

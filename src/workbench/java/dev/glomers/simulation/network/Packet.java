@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param dueNanos the time of sending plus the latency. The packet arrives later if it has to wait
  *     behind another packet.
  */
-@SuppressWarnings("ArrayRecordComponent") // The array is part of the released API.
+@SuppressWarnings("ArrayRecordComponent") // Nothing changes the array, and a copy would be slow.
 public record Packet(long id, String src, String dest, byte[] line, long dueNanos)
     implements Comparable<Packet> {
   private static final String BODY_LABEL = "\"body\":";

@@ -44,13 +44,8 @@ public interface Trace {
   Trace NONE = new Trace() {};
 
   /** Returns a trace that forwards each event to all given traces, in the given order. */
-  static Trace all(Trace... traces) {
-    return all(Trace.class, traces);
-  }
-
-  /** Returns an instance of a subinterface that forwards each event to all given traces. */
   @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
-  static <T extends Trace> T all(Class<T> type, T[] traces) {
+  static Trace all(Trace... traces) {
     InvocationHandler forwarder =
         (proxy, method, arguments) -> {
           if (method.getDeclaringClass() == Object.class) {
@@ -69,8 +64,9 @@ public interface Trace {
             throw e.getTargetException();
           }
         };
-    return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, forwarder));
+    return (Trace)
+        Proxy.newProxyInstance(
+            Trace.class.getClassLoader(), new Class<?>[] {Trace.class}, forwarder);
   }
 
   /**

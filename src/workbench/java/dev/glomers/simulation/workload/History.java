@@ -21,16 +21,6 @@ public final class History {
     return Collections.unmodifiableList(operations);
   }
 
-  /**
-   * Returns the number of operations.
-   *
-   * @deprecated use {@code operations().size()}
-   */
-  @Deprecated
-  public int size() {
-    return operations.size();
-  }
-
   /** Returns the number of invocations and completions so far. */
   public int eventCount() {
     return nextPosition;

@@ -146,16 +146,6 @@ public final class Operation {
   }
 
   /**
-   * Returns whether the request has the given type.
-   *
-   * @deprecated use {@code instanceof} on {@link #request()}
-   */
-  @Deprecated
-  public boolean is(Class<? extends Record> type) {
-    return type.isInstance(request);
-  }
-
-  /**
    * Returns whether the operation is a deliberate crash of its client, as in the Kafka workload.
    */
   public boolean isCrash() {

@@ -22,9 +22,7 @@ public sealed interface SkippedCheck {
     return false;
   }
 
-  /**
-   * Restores a skipped check from its description, as stored in a report or by a user's program.
-   */
+  /** Restores a skipped check from its description, as a sweep line stores it. */
   static SkippedCheck ofDescription(String description) {
     for (Simple known : Simple.values()) {
       if (known.description().equals(description)) {

@@ -105,7 +105,7 @@ public final class ClientConnection implements Connection {
       throw new IllegalStateException("a client cannot send a request while it awaits a reply");
     }
     CompletableFuture<R> result = new CompletableFuture<>();
-    ScheduledEvent timeoutEvent = world.clock.after(timeout.toNanos(), () -> timeOut(result));
+    ScheduledEvent timeoutEvent = world.clock().after(timeout.toNanos(), () -> timeOut(result));
     lastCall = new Call<>(body, replyType, parser, result, timeoutEvent);
     awaitingReply = true;
     lastMsgId++;

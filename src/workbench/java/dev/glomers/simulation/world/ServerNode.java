@@ -22,14 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The simulation calls the final methods of this class, which keep the network, the trace and
  * the checkers informed. A subclass supplies the process itself, which may be an object in this JVM
  * or a real process. It implements {@link #receive}, and one hook for each change of the process's
- * state. The names of the hooks are released API:
- *
- * <ul>
- *   <li>{@link #start} calls {@link #begin};
- *   <li>{@link #kill} calls {@link #end};
- *   <li>{@link #pause} calls {@link #halt};
- *   <li>{@link #resume} calls {@link #proceed}.
- * </ul>
+ * state, such as {@link #onKill}.
  */
 public abstract class ServerNode {
   /** The longest time between the start of a simulated process and its {@code init} request. */
@@ -70,23 +63,23 @@ public abstract class ServerNode {
   public abstract void receive(Packet packet);
 
   /** Starts the process of a new incarnation, with empty memory. */
-  protected abstract void begin();
+  protected abstract void onStart();
 
   /** Terminates the process immediately. Also called at the end of the run, even on a dead node. */
-  protected abstract void end();
+  protected abstract void onKill();
 
   /** Suspends the process, as SIGSTOP does. */
-  protected abstract void halt();
+  protected abstract void onPause();
 
-  /** Resumes the process after {@link #halt}, as SIGCONT does. */
-  protected abstract void proceed();
+  /** Resumes the process after {@link #onPause}, as SIGCONT does. */
+  protected abstract void onResume();
 
   /**
    * Called when the {@code init} request to the current incarnation has completed.
    *
    * @param failure why the request failed, or null if the node accepted it
    */
-  protected void initialised(@Nullable Throwable failure) {}
+  protected void onInitCompleted(@Nullable Throwable failure) {}
 
   /** Called when a set-up request of the workload, such as {@code topology}, has failed. */
   public void onSetUpFailed(String requestType, Throwable failure) {}
@@ -110,7 +103,7 @@ public abstract class ServerNode {
    */
   protected void requestThreadDump() {}
 
-  /** Blocks until the process that {@link #end} terminated is gone. */
+  /** Blocks until the process that {@link #onKill} terminated is gone. */
   protected void awaitEnd() {}
 
   /** Draws the time that a new process needs before it can be sent {@code init}. */
@@ -145,13 +138,15 @@ public abstract class ServerNode {
   public final void start() {
     startWithoutInit();
     int incarnation = incarnation();
-    world.clock.after(
-        drawStartupNanos(),
-        () -> {
-          if (alive) {
-            sendInit(incarnation);
-          }
-        });
+    world
+        .clock()
+        .after(
+            drawStartupNanos(),
+            () -> {
+              if (alive) {
+                sendInit(incarnation);
+              }
+            });
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback handles success and failure.
@@ -165,7 +160,7 @@ public abstract class ServerNode {
               if (incarnation == incarnation()) {
                 restarting = false;
                 recoveredAtNanos = nowNanos();
-                initialised(failure);
+                onInitCompleted(failure);
               }
             });
   }
@@ -173,7 +168,7 @@ public abstract class ServerNode {
   /** Starts a new incarnation, and leaves it to the caller to send {@code init}. */
   public final void startWithoutInit() {
     world.protocolMonitor().onNodeStarted(id);
-    begin();
+    onStart();
     alive = true;
     world.invariantChecker().onNodeStarted(id);
     world.network().connect(id, this::receive);
@@ -187,7 +182,7 @@ public abstract class ServerNode {
     restarting = true;
     paused = false;
     killTimesNanos.add(nowNanos());
-    end();
+    onKill();
     world.invariantChecker().onNodeKilled(id);
     traceTransition("killed");
   }
@@ -195,7 +190,7 @@ public abstract class ServerNode {
   /** Suspends the process. Its incoming messages and its timers wait until {@link #resume}. */
   public final void pause() {
     paused = true;
-    halt();
+    onPause();
     traceTransition("paused");
   }
 
@@ -204,7 +199,7 @@ public abstract class ServerNode {
     paused = false;
     recoveredAtNanos = nowNanos();
     traceTransition("resumed");
-    proceed();
+    onResume();
   }
 
   private void traceTransition(String transition) {

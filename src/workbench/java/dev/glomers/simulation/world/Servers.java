@@ -68,7 +68,7 @@ public final class Servers {
 
   /** Terminates the processes of all nodes, and waits until they are gone. */
   public void close() {
-    nodes().forEach(ServerNode::end);
+    nodes().forEach(ServerNode::onKill);
     nodes().forEach(ServerNode::awaitEnd);
   }
 

@@ -106,7 +106,7 @@ public final class SimulatedNode extends ServerNode {
   }
 
   @Override
-  protected void begin() {
+  protected void onStart() {
     startFailure = null;
     Incarnation started = new Incarnation(random.split());
     Messenger messenger = new Messenger(started, started);
@@ -181,7 +181,7 @@ public final class SimulatedNode extends ServerNode {
   /** Creates the node's disk if this is its first use, and returns the disk. */
   private SimulatedDisk attachDisk() {
     if (disk == null) {
-      Consumer<String> crashSoon = reason -> world.clock.after(0, () -> crash(reason));
+      Consumer<String> crashSoon = reason -> world.clock().after(0, () -> crash(reason));
       Consumer<String> log = line -> world.log(id(), id() + ": " + line);
       disk =
           new SimulatedDisk(new SimulatedJournal(), world.faults(), random.split(), crashSoon, log);
@@ -196,17 +196,19 @@ public final class SimulatedNode extends ServerNode {
     }
     world.log(id(), id() + ": " + reason);
     kill();
-    world.clock.after(
-        RESTART_DELAY_NANOS,
-        () -> {
-          if (!isAlive() && !isPermanentlyDown()) {
-            start();
-          }
-        });
+    world
+        .clock()
+        .after(
+            RESTART_DELAY_NANOS,
+            () -> {
+              if (!isAlive() && !isPermanentlyDown()) {
+                start();
+              }
+            });
   }
 
   @Override
-  protected void end() {
+  protected void onKill() {
     incarnation = null;
     missedEvents.clear();
     if (disk != null) {
@@ -225,12 +227,12 @@ public final class SimulatedNode extends ServerNode {
   }
 
   @Override
-  protected void halt() {
+  protected void onPause() {
     pausedAt = Objects.requireNonNull(incarnation).now();
   }
 
   @Override
-  protected void proceed() {
+  protected void onResume() {
     while (!missedEvents.isEmpty()) {
       missedEvents.remove().run();
     }
@@ -461,7 +463,7 @@ public final class SimulatedNode extends ServerNode {
 
       SimulatedTimer(Duration delay, Runnable task) {
         this.task = task;
-        event = world.clock.after(Math.max(0, delay.toNanos()), this::fire);
+        event = world.clock().after(Math.max(0, delay.toNanos()), this::fire);
       }
 
       private void fire() {

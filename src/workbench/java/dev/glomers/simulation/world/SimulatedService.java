@@ -45,7 +45,7 @@ final class SimulatedService {
       handle(request);
     } else {
       world.faults().countEffect("slow-services: delayed");
-      world.clock.after(delayRandom.nextLong(maxDelayNanos), () -> handle(request));
+      world.clock().after(delayRandom.nextLong(maxDelayNanos), () -> handle(request));
     }
   }
 

@@ -23,12 +23,7 @@ import java.util.stream.Stream;
 public final class World {
   private static final int MAX_LOG_LINES = 100;
 
-  /**
-   * The run's clock and event loop. This is a public field because it is released API: subclasses
-   * of {@link ServerNode} schedule their timers through it.
-   */
-  public final Clock clock;
-
+  private final Clock clock;
   private final List<String> nodeIds;
   private final RandomStreams random;
   private final Trace trace;
@@ -73,6 +68,11 @@ public final class World {
     invariants.grows("the time", nowNanos());
     invariants.holds(
         "every packet was delivered, was dropped or is in flight", network.accountsForAllPackets());
+  }
+
+  /** Returns the run's clock and event loop. */
+  public Clock clock() {
+    return clock;
   }
 
   /** Returns the time since the start of the run. */

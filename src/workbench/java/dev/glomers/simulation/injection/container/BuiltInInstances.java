@@ -5,20 +5,17 @@ import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
-import dev.glomers.runtime.TsoClient;
 import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.InjectionPoint;
 import dev.glomers.simulation.injection.resolution.InjectedConfig;
 import io.quarkus.arc.log.LoggerName;
 import jakarta.inject.Provider;
-import java.time.Duration;
 import org.jboss.logging.Logger;
 
 /** Creates the instances of the {@linkplain BuiltInBean built-in beans} for one incarnation. */
 record BuiltInInstances(
     MessageBus bus, Scheduler scheduler, Provider<Storage> storage, InjectedConfig config) {
 
-  @SuppressWarnings("deprecation") // Users' challenges may inject a TsoClient.
   Object create(BuiltInBean.Kind kind, InjectionPoint point) {
     return switch (kind) {
       case MESSAGE_BUS -> bus;
@@ -27,7 +24,6 @@ record BuiltInInstances(
       case SEQ_KV -> new KvClient("seq-kv", bus, scheduler);
       case LIN_KV -> new KvClient("lin-kv", bus, scheduler);
       case LWW_KV -> new KvClient("lww-kv", bus, scheduler);
-      case TSO -> new TsoClient(bus, Duration.ofSeconds(1));
       case CONFIG -> config.all();
       case CONFIG_MAPPING -> config.mapping(point);
       case CONFIG_PROPERTY -> config.property(point);

@@ -1,14 +1,10 @@
 package dev.glomers.simulation.injection.discovery;
 
 import dev.glomers.runtime.KvClient;
-import dev.glomers.runtime.LinKv;
-import dev.glomers.runtime.LwwKv;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Scheduler;
-import dev.glomers.runtime.SeqKv;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
-import dev.glomers.runtime.TsoClient;
 import io.quarkus.arc.log.LoggerName;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
@@ -34,7 +30,6 @@ public final class BuiltInBean extends Bean {
     SEQ_KV,
     LIN_KV,
     LWW_KV,
-    TSO,
 
     // In a real node, Quarkus defines these beans.
     CONFIG,
@@ -53,21 +48,18 @@ public final class BuiltInBean extends Bean {
   }
 
   /** Returns the beans that take the place of those in {@code dev.glomers.node}. */
-  @SuppressWarnings("deprecation") // Users' challenges may inject the deprecated types.
   static List<Bean> ofNode() {
     return List.of(
         new BuiltInBean(Kind.MESSAGE_BUS, Messenger.class, Singleton.class, Set.of()),
         new BuiltInBean(Kind.SCHEDULER, Scheduler.class, Singleton.class, Set.of()),
         new BuiltInBean(Kind.STORAGE, Storage.class, Singleton.class, Set.of()),
-        store(Kind.SEQ_KV, "seq-kv", SeqKv.class),
-        store(Kind.LIN_KV, "lin-kv", LinKv.class),
-        store(Kind.LWW_KV, "lww-kv", LwwKv.class),
-        new BuiltInBean(Kind.TSO, TsoClient.class, Dependent.class, Set.of()));
+        store(Kind.SEQ_KV, "seq-kv"),
+        store(Kind.LIN_KV, "lin-kv"),
+        store(Kind.LWW_KV, "lww-kv"));
   }
 
-  private static Bean store(Kind kind, String name, Class<? extends Annotation> oldQualifier) {
-    Set<Qualifier> qualifiers =
-        Set.of(new Qualifier(Store.class, List.of(name)), new Qualifier(oldQualifier, List.of()));
+  private static Bean store(Kind kind, String name) {
+    Set<Qualifier> qualifiers = Set.of(new Qualifier(Store.class, List.of(name)));
     return new BuiltInBean(kind, KvClient.class, Dependent.class, qualifiers);
   }
 
