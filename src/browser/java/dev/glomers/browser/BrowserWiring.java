@@ -1,14 +1,14 @@
 package dev.glomers.browser;
 
 import dev.glomers.browser.patch.Patch;
+import dev.glomers.injection.container.Container;
+import dev.glomers.injection.inspection.Caveat;
 import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Storage;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Wiring;
-import dev.glomers.simulation.injection.container.Container;
-import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.world.BeanFields;
 import jakarta.inject.Provider;
 import java.util.List;

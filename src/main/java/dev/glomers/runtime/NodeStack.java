@@ -17,7 +17,7 @@ public record NodeStack(List<StackTraceElement> frames) {
       List.of(
           "dev.glomers.runtime.Node",
           "dev.glomers.node.EventLoop",
-          "dev.glomers.simulation.injection.resolution.Call",
+          "dev.glomers.injection.resolution.Call",
           "dev.glomers.simulation.world.EventRunner");
 
   private static final List<String> JDK_PACKAGES =
@@ -32,6 +32,7 @@ public record NodeStack(List<StackTraceElement> frames) {
           "org.jboss.",
           "org.slf4j.",
           "dev.glomers.Main",
+          "dev.glomers.check.",
           "dev.glomers.cli.",
           "dev.glomers.node.",
           "dev.glomers.output.",

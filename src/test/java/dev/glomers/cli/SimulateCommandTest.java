@@ -2,7 +2,7 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.history.SkippedCheck;
 import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;

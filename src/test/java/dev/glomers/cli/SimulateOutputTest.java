@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.Figures;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.support.installation.BuildVersion;
 import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;

@@ -2,7 +2,7 @@ package dev.glomers.explanation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.glomers.guest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.guest.go.GoExecutable;
-import dev.glomers.simulation.evidence.SourceLine;
-import dev.glomers.simulation.evidence.StderrExcerpt;
+import dev.glomers.workload.evidence.SourceLine;
+import dev.glomers.workload.evidence.StderrExcerpt;
 import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

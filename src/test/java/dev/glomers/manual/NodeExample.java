@@ -3,6 +3,7 @@ package dev.glomers.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.cli.DeterminismRuns;
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
@@ -10,7 +11,6 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Observed;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Anomaly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.glomers.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.injection.Injector;
 import dev.glomers.part.DurableParts;
 import dev.glomers.part.Part;
 import dev.glomers.protocol.Json;
@@ -10,7 +11,6 @@ import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Storage;
-import dev.glomers.simulation.injection.Injector;
 import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,14 +2,14 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.SkippedCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,7 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
@@ -10,7 +11,6 @@ import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

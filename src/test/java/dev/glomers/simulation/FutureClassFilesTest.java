@@ -2,10 +2,10 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.injection.discovery.Constructors;
-import dev.glomers.simulation.inspection.Caveat;
-import dev.glomers.simulation.inspection.Inspection;
-import dev.glomers.simulation.inspection.Inspection.StaticFields;
+import dev.glomers.injection.discovery.Constructors;
+import dev.glomers.injection.inspection.Caveat;
+import dev.glomers.injection.inspection.Inspection;
+import dev.glomers.injection.inspection.Inspection.StaticFields;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.net.URL;

@@ -3,11 +3,11 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.history.Operation;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Stages;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.Violation;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;

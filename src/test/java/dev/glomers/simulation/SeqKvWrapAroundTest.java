@@ -2,10 +2,10 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.KvClient;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
-import dev.glomers.simulation.evidence.ProtocolViolation.LateReply;
-import dev.glomers.simulation.evidence.ProtocolViolation.Silenced;
-import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.workload.evidence.ProtocolViolation.LateReply;
+import dev.glomers.workload.evidence.ProtocolViolation.Silenced;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

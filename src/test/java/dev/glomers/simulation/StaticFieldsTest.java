@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.acme.StaticFields;
+import dev.glomers.history.Anomaly;
+import dev.glomers.injection.inspection.Inspection;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.inspection.Inspection;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.index.ClassIndex;
 import jakarta.inject.Named;

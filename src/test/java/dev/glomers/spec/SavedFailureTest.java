@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.explanation.Shrinker;
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.workload.Runs;

@@ -3,12 +3,12 @@ package dev.glomers.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Echo;
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestCases;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.glomers.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import org.junit.jupiter.api.Test;
 
 class EndStateTest {

@@ -2,13 +2,13 @@ package dev.glomers.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Basis;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Latency;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.simulation.workload.Source;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Basis;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Latency;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.SkippedCheck;
+import dev.glomers.history.Source;
 import dev.glomers.workload.transaction.ConsistencyModels;
 import dev.glomers.workload.transaction.TransactionAnomalies;
 import java.util.List;

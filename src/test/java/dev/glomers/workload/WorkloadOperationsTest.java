@@ -3,12 +3,12 @@ package dev.glomers.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Outcome;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.counter.CounterWorkload;
 import dev.glomers.workload.linkv.LinKvWorkload;
 import dev.glomers.workload.listappend.ListAppendWorkload;

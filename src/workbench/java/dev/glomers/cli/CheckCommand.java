@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
+import dev.glomers.check.CheckSession;
 import dev.glomers.cli.OptionGroup.InGroup;
 import dev.glomers.config.CommandLineProperties;
-import dev.glomers.session.check.CheckSession;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;

@@ -2,7 +2,7 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.recording.RecordedMessage;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.fact.Fact;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.recording.RecordedRun;
-import dev.glomers.simulation.evidence.LineDefect;
-import dev.glomers.simulation.evidence.MalformedReplyException;
-import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.workload.evidence.LineDefect;
+import dev.glomers.workload.evidence.MalformedReplyException;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 
 /** One step of an explanation: a line in the terminal, or an arrow or a band in the diagram. */

@@ -1,18 +1,18 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.History;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;

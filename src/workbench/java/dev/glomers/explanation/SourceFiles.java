@@ -1,7 +1,7 @@
 package dev.glomers.explanation;
 
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.workload.evidence.SourceLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -54,6 +54,6 @@
  *
  * <p>Neither the slice nor a fact depends on a particular workload. If a bug is explained badly,
  * improve the slice or a fact for all workloads, or let the checker's {@link
- * dev.glomers.simulation.workload.Evidence} name more of the operations involved.
+ * dev.glomers.history.Evidence} name more of the operations involved.
  */
 package dev.glomers.explanation;

@@ -1,12 +1,12 @@
 package dev.glomers.guest;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.evidence.LineDefect;
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.simulation.world.World;
+import dev.glomers.workload.evidence.LineDefect;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.glomers.guest;
 
 import dev.glomers.guest.Language.Frame;
-import dev.glomers.simulation.evidence.SourceLine;
-import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.network.LibraryLog;
+import dev.glomers.workload.evidence.SourceLine;
+import dev.glomers.workload.evidence.StderrExcerpt;
 import java.util.ArrayList;
 import java.util.List;
 

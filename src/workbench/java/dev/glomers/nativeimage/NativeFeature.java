@@ -2,8 +2,8 @@ package dev.glomers.nativeimage;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
+import dev.glomers.injection.container.ClientProxies;
 import dev.glomers.part.PartConfig;
-import dev.glomers.simulation.injection.container.ClientProxies;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.index.ClassIndex;
 import java.util.ArrayDeque;

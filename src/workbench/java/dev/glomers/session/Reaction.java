@@ -1,11 +1,11 @@
 package dev.glomers.session;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import java.io.EOFException;
 import java.util.ArrayList;
 import java.util.HashSet;

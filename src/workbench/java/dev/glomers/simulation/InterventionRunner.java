@@ -2,16 +2,16 @@ package dev.glomers.simulation;
 
 import static dev.glomers.simulation.world.ClientConnection.NO_PROCESS;
 
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Operation.Phase;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Intervention.Action;
 import dev.glomers.simulation.check.ManualActions;
 import dev.glomers.simulation.client.Clients;
 import dev.glomers.simulation.fault.Partition;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Operation.Phase;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;

@@ -1,12 +1,12 @@
 package dev.glomers.simulation;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.History;
+import dev.glomers.history.Latency;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Latency;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.time.Duration;
 import java.util.EnumMap;

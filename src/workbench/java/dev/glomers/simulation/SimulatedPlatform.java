@@ -1,13 +1,13 @@
 package dev.glomers.simulation;
 
+import dev.glomers.injection.container.Container;
+import dev.glomers.injection.inspection.Caveat;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.NodeKind;
-import dev.glomers.simulation.injection.container.Container;
-import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.simulation.world.Platform;

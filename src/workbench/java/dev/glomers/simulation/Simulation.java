@@ -1,18 +1,18 @@
 package dev.glomers.simulation;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.FaultOptions;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.workload.catalog.Workloads;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

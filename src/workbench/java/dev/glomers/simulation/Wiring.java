@@ -1,13 +1,13 @@
 package dev.glomers.simulation;
 
+import dev.glomers.injection.Injector;
+import dev.glomers.injection.container.Container;
+import dev.glomers.injection.inspection.Caveat;
+import dev.glomers.injection.inspection.Inspection;
+import dev.glomers.injection.inspection.Inspection.StaticFields;
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.injection.Injector;
-import dev.glomers.simulation.injection.container.Container;
-import dev.glomers.simulation.inspection.Caveat;
-import dev.glomers.simulation.inspection.Inspection;
-import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.NoSuchElementException;

@@ -1,7 +1,7 @@
 package dev.glomers.sweep;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.Comparator;
 import java.util.HashMap;

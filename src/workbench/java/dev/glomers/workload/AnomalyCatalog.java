@@ -1,7 +1,7 @@
 package dev.glomers.workload;
 
+import dev.glomers.history.Basis;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.simulation.workload.Basis;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.glomers.workload;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Basis;
+import dev.glomers.history.Evidence;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Basis;
-import dev.glomers.simulation.workload.Evidence;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;

@@ -1,6 +1,6 @@
 package dev.glomers.workload;
 
-import dev.glomers.simulation.workload.History;
+import dev.glomers.history.History;
 
 /** Decides, after a run has ended, whether the nodes kept the guarantees of a workload. */
 public interface Checker {

@@ -1,7 +1,7 @@
 package dev.glomers.workload;
 
+import dev.glomers.history.Operation;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.glomers.workload;
 
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;

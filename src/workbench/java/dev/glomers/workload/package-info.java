@@ -7,8 +7,8 @@
  * <p>A workload generates operations with the same distribution as Maelstrom. A {@link
  * dev.glomers.workload.Client} turns each operation into requests on a {@link
  * dev.glomers.workload.Connection}, and the replies into a result. The {@link
- * dev.glomers.simulation.workload.History} records each invocation and completion with its time.
- * After the run, a {@link dev.glomers.workload.Checker} searches the history for anomalies:
+ * dev.glomers.history.History} records each invocation and completion with its time. After the run,
+ * a {@link dev.glomers.workload.Checker} searches the history for anomalies:
  *
  * <pre>{@code
  * workload -> operation -> client -> connection -> ok | fail | info

@@ -1,15 +1,15 @@
 package dev.glomers.browser.wiring;
 
-import dev.glomers.simulation.injection.discovery.Bean;
-import dev.glomers.simulation.injection.discovery.BuiltInBean;
-import dev.glomers.simulation.injection.discovery.BuiltInBean.Kind;
-import dev.glomers.simulation.injection.discovery.InjectionPoint;
-import dev.glomers.simulation.injection.discovery.ProducerBean;
-import dev.glomers.simulation.injection.resolution.BeanGraph;
-import dev.glomers.simulation.injection.resolution.Dependency;
-import dev.glomers.simulation.injection.resolution.InjectedConfig;
-import dev.glomers.simulation.inspection.Inspection;
-import dev.glomers.simulation.inspection.UnsimulatedApi;
+import dev.glomers.injection.discovery.Bean;
+import dev.glomers.injection.discovery.BuiltInBean;
+import dev.glomers.injection.discovery.BuiltInBean.Kind;
+import dev.glomers.injection.discovery.InjectionPoint;
+import dev.glomers.injection.discovery.ProducerBean;
+import dev.glomers.injection.inspection.Inspection;
+import dev.glomers.injection.inspection.UnsimulatedApi;
+import dev.glomers.injection.resolution.BeanGraph;
+import dev.glomers.injection.resolution.Dependency;
+import dev.glomers.injection.resolution.InjectedConfig;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.Optional;

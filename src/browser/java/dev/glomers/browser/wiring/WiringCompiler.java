@@ -1,16 +1,16 @@
 package dev.glomers.browser.wiring;
 
+import dev.glomers.injection.discovery.BeanCatalog;
+import dev.glomers.injection.inspection.Caveat;
+import dev.glomers.injection.inspection.Inspection;
+import dev.glomers.injection.inspection.Inspection.StaticFields;
+import dev.glomers.injection.resolution.BeanGraph;
+import dev.glomers.injection.resolution.GraphBuilder;
+import dev.glomers.injection.resolution.InjectionException;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.Collaborators;
-import dev.glomers.simulation.injection.discovery.BeanCatalog;
-import dev.glomers.simulation.injection.resolution.BeanGraph;
-import dev.glomers.simulation.injection.resolution.GraphBuilder;
-import dev.glomers.simulation.injection.resolution.InjectionException;
-import dev.glomers.simulation.inspection.Caveat;
-import dev.glomers.simulation.inspection.Inspection;
-import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.Map;

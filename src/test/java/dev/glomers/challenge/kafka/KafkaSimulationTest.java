@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
 import dev.glomers.gossip.GossipConfig;
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -14,7 +15,6 @@ import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Victims;
-import dev.glomers.simulation.workload.Anomaly;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.glomers.guest.go;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import dev.glomers.simulation.network.ThreadDump.Stack;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.guest.go.GoExecutable;
-import dev.glomers.simulation.evidence.StderrExcerpt;
+import dev.glomers.workload.evidence.StderrExcerpt;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.glomers.guest.rust;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.guest.rust.RustStack.Frame;
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump.Activity;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import dev.glomers.explanation.Row;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.diagram.SequenceDiagram.Size;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.glomers.output.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.Explainer;
+import dev.glomers.history.Anomaly;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.part.OfficialTest;
@@ -13,7 +14,6 @@ import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.TestCases;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.sweep.Sweep;

@@ -8,7 +8,7 @@ import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.explanation.Row;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,13 +2,13 @@ package dev.glomers.output.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
-import dev.glomers.simulation.workload.Operation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import static dev.glomers.workload.BrokenNodes.timeSinceRunStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Echo;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
@@ -19,7 +20,6 @@ import dev.glomers.simulation.Victims;
 import dev.glomers.simulation.check.ExcuseNodes.Add;
 import dev.glomers.simulation.check.ExcuseNodes.Heartbeat;
 import dev.glomers.simulation.check.ExcuseNodes.Read;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.BrokenNodes.IncomingMessage;
 import dev.glomers.workload.BrokenNodes.Interceptor;
 import dev.glomers.workload.When;

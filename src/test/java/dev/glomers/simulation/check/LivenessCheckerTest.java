@@ -2,6 +2,7 @@ package dev.glomers.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -11,7 +12,6 @@ import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
-import dev.glomers.simulation.workload.SkippedCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,8 @@ package dev.glomers.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -13,15 +15,13 @@ import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.Swarm;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.workload.HandmadeHistory;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
 import dev.glomers.workload.catalog.Workloads;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

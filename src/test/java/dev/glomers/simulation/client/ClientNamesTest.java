@@ -2,6 +2,7 @@ package dev.glomers.simulation.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.NodeFactory;
@@ -9,7 +10,6 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

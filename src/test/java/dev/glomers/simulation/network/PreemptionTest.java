@@ -2,7 +2,7 @@ package dev.glomers.simulation.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package dev.glomers.simulation.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Invariants;
@@ -15,7 +16,6 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.network.Clock;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.InvariantViolation.ConditionFalse;
 import dev.glomers.simulation.world.InvariantViolation.FinalValueChanged;
 import dev.glomers.simulation.world.InvariantViolation.NumberDecreased;

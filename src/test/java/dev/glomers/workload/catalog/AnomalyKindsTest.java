@@ -2,10 +2,10 @@ package dev.glomers.workload.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.HandmadeHistory;

@@ -2,8 +2,8 @@ package dev.glomers.workload.counter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.HandmadeHistory;
 import dev.glomers.workload.counter.CounterChecker.FinalReadsDiffer;

@@ -2,10 +2,10 @@ package dev.glomers.workload.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.HandmadeHistory;
 import dev.glomers.workload.kafka.KafkaEvidence.Predecessor;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;

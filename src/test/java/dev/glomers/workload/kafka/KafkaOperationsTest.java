@@ -3,10 +3,10 @@ package dev.glomers.workload.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.Outcome;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.WorkloadContext;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.workload.kafka.KafkaWorkload.Crash;

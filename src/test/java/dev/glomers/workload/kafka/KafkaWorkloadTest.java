@@ -2,11 +2,11 @@ package dev.glomers.workload.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Operation;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.BrokenNodes;
 import dev.glomers.workload.Runs;
 import dev.glomers.workload.When;

@@ -2,10 +2,10 @@ package dev.glomers.workload.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.workload.freedom.CorrectNode;
 import dev.glomers.workload.freedom.CorrectNodes;
 import java.util.List;

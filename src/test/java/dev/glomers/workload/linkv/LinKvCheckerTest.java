@@ -2,13 +2,13 @@ package dev.glomers.workload.linkv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.Operation;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.HandmadeHistory;
 import dev.glomers.workload.linkv.LinKvEvidence.Version;
 import dev.glomers.workload.linkv.LinKvWorkload.Cas;

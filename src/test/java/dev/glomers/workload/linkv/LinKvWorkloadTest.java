@@ -5,12 +5,12 @@ import static dev.glomers.workload.BrokenNodes.ignoringClients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Runs;
 import dev.glomers.workload.When;
 import dev.glomers.workload.linkv.LinKvEvidence.Version;

@@ -4,12 +4,12 @@ import static dev.glomers.workload.linkv.RegisterOperation.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.linkv.Linearizer.Linearizable;
 import dev.glomers.workload.linkv.Linearizer.NotLinearizable;
 import dev.glomers.workload.linkv.RegisterOperation.Cas;

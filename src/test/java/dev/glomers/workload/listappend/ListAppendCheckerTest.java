@@ -3,9 +3,9 @@ package dev.glomers.workload.listappend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.HandmadeHistory;
 import dev.glomers.workload.listappend.ListEvidence.DirtyUpdate;
 import dev.glomers.workload.listappend.ListEvidence.UnexpectedList;

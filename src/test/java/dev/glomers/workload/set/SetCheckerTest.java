@@ -2,12 +2,12 @@ package dev.glomers.workload.set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.Operation;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.HandmadeHistory;
 import java.util.List;
 import java.util.Map;

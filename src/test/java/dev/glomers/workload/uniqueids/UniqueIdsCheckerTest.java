@@ -2,9 +2,9 @@ package dev.glomers.workload.uniqueids;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.HandmadeHistory;
 import dev.glomers.workload.uniqueids.UniqueIdsWorkload.Generate;

@@ -1,7 +1,7 @@
 package dev.glomers.explanation.recording;
 
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.simulation.workload.Operation;
 import java.util.Optional;
 
 /**

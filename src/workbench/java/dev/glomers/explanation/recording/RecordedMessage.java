@@ -1,5 +1,6 @@
 package dev.glomers.explanation.recording;
 
+import dev.glomers.history.Operation;
 import dev.glomers.part.NodeNames;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
@@ -7,7 +8,6 @@ import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.PacketDelay;
-import dev.glomers.simulation.workload.Operation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.glomers.explanation.recording;
 
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.history.Operation;
 import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.LibraryLog;
 import dev.glomers.simulation.network.Origin;
@@ -9,7 +9,7 @@ import dev.glomers.simulation.network.PacketDelay;
 import dev.glomers.simulation.network.Preemption;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.glomers.guest.go;
 
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -6,7 +6,7 @@ import dev.glomers.guest.wasm.LanguageLimits;
 import dev.glomers.guest.wasm.Observations;
 import dev.glomers.guest.wasm.WasmLanguage;
 import dev.glomers.guest.wasm.binary.WasmBinary;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package dev.glomers.guest.go;
 
 import static dev.glomers.guest.go.GoFrame.LIBRARY;
 
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump.Activity;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.stream.Stream;
 

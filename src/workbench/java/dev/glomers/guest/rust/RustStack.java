@@ -1,7 +1,7 @@
 package dev.glomers.guest.rust;
 
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump.Activity;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

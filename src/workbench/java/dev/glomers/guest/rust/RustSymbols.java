@@ -3,7 +3,7 @@ package dev.glomers.guest.rust;
 import dev.glomers.guest.wasm.binary.WasmBinary;
 import dev.glomers.guest.wasm.binary.WasmFunction;
 import dev.glomers.guest.wasm.dwarf.DebugInfo;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.StdoutLine;
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.support.text.Notice;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.Optional;
 

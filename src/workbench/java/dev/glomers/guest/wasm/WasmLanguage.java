@@ -1,7 +1,7 @@
 package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.Language;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import java.util.Optional;
 

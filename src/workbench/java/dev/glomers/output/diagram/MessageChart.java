@@ -2,8 +2,8 @@ package dev.glomers.output.diagram;
 
 import dev.glomers.explanation.Row;
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.support.text.Phrases;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

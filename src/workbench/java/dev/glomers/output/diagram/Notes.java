@@ -5,7 +5,7 @@ import dev.glomers.explanation.Explanation.CitedLine;
 import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.fact.Fact;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 
 /** Writes the sentences and the source code of an explanation into a column, from the top down. */

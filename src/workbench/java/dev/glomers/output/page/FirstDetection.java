@@ -1,9 +1,9 @@
 package dev.glomers.output.page;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Operation;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

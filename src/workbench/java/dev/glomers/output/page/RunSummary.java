@@ -2,13 +2,13 @@ package dev.glomers.output.page;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.history.Anomaly;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.fault.FaultEffects;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.workload.Findings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package dev.glomers.output.page;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
@@ -10,8 +12,6 @@ import dev.glomers.simulation.network.LibraryLog;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.RegisterVersion;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.Row;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.glomers.output.report;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;

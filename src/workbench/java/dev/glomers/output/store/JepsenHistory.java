@@ -2,11 +2,11 @@ package dev.glomers.output.store;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.History;
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

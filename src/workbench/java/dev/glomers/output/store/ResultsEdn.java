@@ -1,11 +1,11 @@
 package dev.glomers.output.store;
 
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
 import dev.glomers.output.store.Edn.MapBuilder;
 import dev.glomers.output.store.MessageCounter.Received;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

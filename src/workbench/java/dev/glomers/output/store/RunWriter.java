@@ -2,11 +2,11 @@ package dev.glomers.output.store;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.History;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.History;
 import dev.glomers.support.cleanup.CleanupScope;
 import java.io.BufferedWriter;
 import java.io.IOException;

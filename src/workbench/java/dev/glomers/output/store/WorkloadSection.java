@@ -1,12 +1,12 @@
 package dev.glomers.output.store;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Latency;
+import dev.glomers.history.Operation;
 import dev.glomers.output.store.Edn.MapBuilder;
 import dev.glomers.output.store.Edn.Sequence;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Latency;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.set.SetStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,18 +1,18 @@
 package dev.glomers.session.nodes;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Operation;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.evidence.ProtocolViolation;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import dev.glomers.workload.transaction.Cycle;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -1,11 +1,11 @@
 package dev.glomers.session.nodes;
 
 import dev.glomers.guest.process.StderrFilter;
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;

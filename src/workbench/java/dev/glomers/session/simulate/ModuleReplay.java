@@ -1,9 +1,9 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.session.nodes.SimulatedModule;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.SavedFailure;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.support.text.Notice;

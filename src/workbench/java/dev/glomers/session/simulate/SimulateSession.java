@@ -1,6 +1,7 @@
 package dev.glomers.session.simulate;
 
 import dev.glomers.guest.rust.RustModule;
+import dev.glomers.history.Anomaly;
 import dev.glomers.output.files.OutputFiles;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
@@ -22,7 +23,6 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.simulation.search.Swarm;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.ReplayCommand;

@@ -10,8 +10,8 @@ import dev.glomers.output.report.TestText;
 import dev.glomers.session.simulate.SimulateSession;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package dev.glomers.simulation.check;
 
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Latency;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Latency;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.SkippedCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

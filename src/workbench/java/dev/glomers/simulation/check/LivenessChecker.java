@@ -1,17 +1,17 @@
 package dev.glomers.simulation.check;
 
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
+import dev.glomers.history.SkippedCheck;
+import dev.glomers.history.SkippedCheck.Excuse;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.evidence.FailedOperation;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.simulation.workload.SkippedCheck.Excuse;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.Workload;
+import dev.glomers.workload.evidence.CommonAnomalies;
+import dev.glomers.workload.evidence.FailedOperation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

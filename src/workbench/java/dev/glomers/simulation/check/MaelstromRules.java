@@ -1,9 +1,9 @@
 package dev.glomers.simulation.check;
 
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.fault.Fault;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.Workload;
 import java.util.Set;

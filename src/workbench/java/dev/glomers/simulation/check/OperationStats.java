@@ -1,9 +1,9 @@
 package dev.glomers.simulation.check;
 
-import dev.glomers.simulation.evidence.MalformedReplyException;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Latency;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.History;
+import dev.glomers.history.Latency;
+import dev.glomers.history.Operation;
+import dev.glomers.workload.evidence.MalformedReplyException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,11 +1,10 @@
 package dev.glomers.simulation.check;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.client.Clients;
-import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.InvariantChecker;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
@@ -13,6 +12,7 @@ import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

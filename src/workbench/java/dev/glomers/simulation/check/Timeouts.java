@@ -1,13 +1,13 @@
 package dev.glomers.simulation.check;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.evidence.FailedOperation;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.Workload;
+import dev.glomers.workload.evidence.CommonAnomalies;
+import dev.glomers.workload.evidence.FailedOperation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;

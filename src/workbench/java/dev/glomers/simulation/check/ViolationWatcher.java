@@ -1,11 +1,11 @@
 package dev.glomers.simulation.check;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.History;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.client.Clients;
 import dev.glomers.simulation.network.Clock;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.world.ProtocolMonitor;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;

@@ -1,17 +1,17 @@
 package dev.glomers.simulation.client;
 
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Operation.Phase;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.evidence.MalformedReplyException;
-import dev.glomers.simulation.evidence.ProtocolViolation;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Operation.Phase;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.World;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Workload;
+import dev.glomers.workload.evidence.MalformedReplyException;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package dev.glomers.simulation.client;
 
+import dev.glomers.history.History;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Operation.Phase;
+import dev.glomers.history.Outcome;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.network.Clock;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Operation.Phase;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;

@@ -1,7 +1,7 @@
 package dev.glomers.simulation.client;
 
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

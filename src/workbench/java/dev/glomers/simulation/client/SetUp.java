@@ -1,7 +1,7 @@
 package dev.glomers.simulation.client;
 
+import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.simulation.network.Clock;
-import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.workload.Workload;

@@ -1,7 +1,7 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Operation;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.glomers.simulation.network;
 
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 
 /**

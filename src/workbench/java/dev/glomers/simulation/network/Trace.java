@@ -1,8 +1,8 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Node;
-import dev.glomers.simulation.workload.Operation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -1,9 +1,9 @@
 package dev.glomers.simulation.search;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.JsonLinesTrace;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

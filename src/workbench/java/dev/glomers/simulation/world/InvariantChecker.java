@@ -1,11 +1,10 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Node;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Clock;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.InvariantViolation.BrokenInvariant;
 import dev.glomers.simulation.world.InvariantViolation.ConditionFalse;
 import dev.glomers.simulation.world.InvariantViolation.FinalValueChanged;
@@ -13,6 +12,7 @@ import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
 import dev.glomers.simulation.world.InvariantViolation.NumberDecreased;
 import dev.glomers.simulation.world.InvariantViolation.PeerOverestimated;
 import dev.glomers.simulation.world.InvariantViolation.SequencesDiverged;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

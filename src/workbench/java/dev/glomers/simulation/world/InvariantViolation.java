@@ -1,8 +1,8 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 
 /**

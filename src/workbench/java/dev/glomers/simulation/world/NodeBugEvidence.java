@@ -1,10 +1,10 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.runtime.NodeBug;
-import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.List;
 
 /**

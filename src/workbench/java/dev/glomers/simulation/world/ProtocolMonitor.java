@@ -1,9 +1,9 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.workload.Findings;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

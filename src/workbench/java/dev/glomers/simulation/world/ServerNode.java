@@ -1,11 +1,11 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.workload.evidence.ProtocolViolation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,14 +1,14 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
 import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.simulation.evidence.ProtocolViolation;
-import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.history.Anomaly;
+import dev.glomers.workload.evidence.ProtocolViolation;
 
 /**
  * An exception that ends a run early because of an anomaly, such as a broken invariant. Throw it

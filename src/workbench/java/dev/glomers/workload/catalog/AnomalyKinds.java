@@ -1,14 +1,14 @@
 package dev.glomers.workload.catalog;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Basis;
+import dev.glomers.history.Source;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Basis;
-import dev.glomers.simulation.workload.Source;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Gravity;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

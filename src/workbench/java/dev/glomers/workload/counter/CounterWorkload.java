@@ -1,8 +1,8 @@
 package dev.glomers.workload.counter;
 
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;

@@ -1,6 +1,6 @@
 package dev.glomers.workload.counter;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.counter.CounterWorkload.Add;
 import java.math.BigInteger;

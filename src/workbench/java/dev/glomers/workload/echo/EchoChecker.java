@@ -3,12 +3,12 @@ package dev.glomers.workload.echo;
 import static dev.glomers.workload.Certainty.AT_ONCE;
 import static dev.glomers.workload.Gravity.WRONG_DATA;
 
+import dev.glomers.history.Basis.Requirement;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Source;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Basis.Requirement;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Source;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;

@@ -2,8 +2,8 @@ package dev.glomers.workload.echo;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.JepsenForm;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;

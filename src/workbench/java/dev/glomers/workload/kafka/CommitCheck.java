@@ -1,6 +1,6 @@
 package dev.glomers.workload.kafka;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.workload.kafka.KafkaWorkload.CommitLower;

@@ -1,7 +1,7 @@
 package dev.glomers.workload.kafka;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.kafka.KafkaHistory.KnownOffset;

@@ -5,12 +5,12 @@ import static dev.glomers.workload.Certainty.AT_ONCE;
 import static dev.glomers.workload.Gravity.MISSING_DATA;
 import static dev.glomers.workload.Gravity.WRONG_DATA;
 
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Basis;
+import dev.glomers.history.Basis.Advice;
+import dev.glomers.history.Basis.Requirement;
+import dev.glomers.history.Source;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.Basis;
-import dev.glomers.simulation.workload.Basis.Advice;
-import dev.glomers.simulation.workload.Basis.Requirement;
-import dev.glomers.simulation.workload.Source;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
 

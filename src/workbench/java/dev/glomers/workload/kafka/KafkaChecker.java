@@ -1,9 +1,9 @@
 package dev.glomers.workload.kafka;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.History;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;

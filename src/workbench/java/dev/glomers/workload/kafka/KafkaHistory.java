@@ -1,8 +1,8 @@
 package dev.glomers.workload.kafka;
 
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.workload.kafka.KafkaWorkload.CommitLower;
 import dev.glomers.workload.kafka.KafkaWorkload.Send;

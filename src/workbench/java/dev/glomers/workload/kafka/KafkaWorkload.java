@@ -2,10 +2,10 @@ package dev.glomers.workload.kafka;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;

@@ -1,6 +1,6 @@
 package dev.glomers.workload.kafka;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**

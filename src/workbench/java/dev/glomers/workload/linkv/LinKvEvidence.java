@@ -1,10 +1,10 @@
 package dev.glomers.workload.linkv;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
+import dev.glomers.history.OperationText;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.OperationText;
 import dev.glomers.workload.linkv.LinKvWorkload.Cas;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package dev.glomers.workload.linkv;
 
+import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;

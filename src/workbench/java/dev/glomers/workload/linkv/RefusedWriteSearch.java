@@ -1,8 +1,8 @@
 package dev.glomers.workload.linkv;
 
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.linkv.LinKvEvidence.Version;
 import dev.glomers.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.workload.linkv.LinKvWorkload.Write;

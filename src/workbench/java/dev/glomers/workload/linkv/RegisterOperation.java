@@ -1,7 +1,7 @@
 package dev.glomers.workload.linkv;
 
+import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Operation;
 
 /**
  * A client operation as a step of a sequential register: the values on which the step is legal,

@@ -3,9 +3,9 @@ package dev.glomers.workload.listappend;
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_APPEND;
 import static dev.glomers.workload.transaction.TransactionAnomalies.NEVER_WRITTEN;
 
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.History;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;

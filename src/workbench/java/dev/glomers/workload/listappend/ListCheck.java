@@ -6,7 +6,7 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.INCOMPATIBLE
 import static dev.glomers.workload.transaction.TransactionAnomalies.INTERNAL;
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_APPEND;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.listappend.ListEvidence.DirtyUpdate;
 import dev.glomers.workload.listappend.ListEvidence.DuplicateElement;

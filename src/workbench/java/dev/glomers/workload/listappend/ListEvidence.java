@@ -1,8 +1,8 @@
 package dev.glomers.workload.listappend;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.OperationText;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
+import dev.glomers.history.OperationText;
 import dev.glomers.workload.transaction.Read;
 import dev.glomers.workload.transaction.ReadEvidence;
 import java.util.List;

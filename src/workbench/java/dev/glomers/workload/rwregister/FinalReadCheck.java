@@ -6,8 +6,8 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.IGNORED_WRIT
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_WRITE;
 import static dev.glomers.workload.transaction.TransactionAnomalies.UNREPLICATED;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.rwregister.RegisterEvidence.Diverged;

@@ -4,7 +4,7 @@ import static dev.glomers.workload.transaction.KeyAccess.NO_VALUE;
 import static dev.glomers.workload.transaction.Observation.Kind.DIRECT;
 import static dev.glomers.workload.transaction.Observation.Kind.READ_BEFORE_WRITE;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.rwregister.RegisterEvidence.CyclicVersions;
 import dev.glomers.workload.transaction.Dependencies;
 import dev.glomers.workload.transaction.KeyValue;

@@ -1,7 +1,7 @@
 package dev.glomers.workload.rwregister;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.transaction.Datatype;
 import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.Read;

@@ -7,10 +7,10 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.CYCLIC_VERSI
 import static dev.glomers.workload.transaction.TransactionAnomalies.FRACTURED_READ;
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_UPDATE;
 
+import dev.glomers.history.History;
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.runtime.Inspectable;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;

@@ -1,6 +1,6 @@
 package dev.glomers.workload.rwregister;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.transaction.DependencyGraph;
 import dev.glomers.workload.transaction.Edge;

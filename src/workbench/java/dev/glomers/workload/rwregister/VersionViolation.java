@@ -5,10 +5,10 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.REUSED_VERSI
 import static dev.glomers.workload.transaction.TransactionAnomalies.UNSTABLE_VERSION;
 import static dev.glomers.workload.transaction.TransactionAnomalies.VERSION_WENT_BACK;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.runtime.Inspectable;
 import dev.glomers.runtime.Inspectable.Version;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.AnomalyKind;
 import java.util.List;
 import java.util.OptionalLong;

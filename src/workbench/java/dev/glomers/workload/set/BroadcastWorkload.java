@@ -1,8 +1,8 @@
 package dev.glomers.workload.set;
 
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.Connection;
 import dev.glomers.workload.WorkloadContext;
 import java.util.Map;

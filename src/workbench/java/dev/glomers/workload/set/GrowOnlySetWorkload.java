@@ -1,6 +1,6 @@
 package dev.glomers.workload.set;
 
-import dev.glomers.simulation.workload.JepsenForm;
+import dev.glomers.history.JepsenForm;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;

@@ -1,9 +1,9 @@
 package dev.glomers.workload.set;
 
+import dev.glomers.history.JepsenForm;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.text.JsonReader;
-import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.workload.Schema;
 import java.io.IOException;
 import java.util.ArrayList;

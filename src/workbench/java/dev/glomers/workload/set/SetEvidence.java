@@ -1,11 +1,11 @@
 package dev.glomers.workload.set;
 
-import static dev.glomers.simulation.workload.OperationText.endTime;
+import static dev.glomers.history.OperationText.endTime;
 
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
+import dev.glomers.history.OperationText;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.OperationText;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

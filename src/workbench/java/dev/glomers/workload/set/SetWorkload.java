@@ -1,7 +1,7 @@
 package dev.glomers.workload.set;
 
+import dev.glomers.history.Outcome;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.workload.WorkloadContext;
 
 /**

@@ -1,7 +1,7 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
 import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.transaction.Observation.Kind;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.G2_ITEM;
 import static dev.glomers.workload.transaction.TransactionAnomalies.G_NONADJACENT;
 import static dev.glomers.workload.transaction.TransactionAnomalies.G_SINGLE;
 
-import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.history.SkippedCheck;
 import dev.glomers.workload.Findings;
 import java.util.Comparator;
 import java.util.EnumSet;

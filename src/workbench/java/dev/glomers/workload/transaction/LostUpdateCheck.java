@@ -2,9 +2,9 @@ package dev.glomers.workload.transaction;
 
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_UPDATE;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.OperationText;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.Operation;
+import dev.glomers.history.OperationText;
 import dev.glomers.workload.Findings;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

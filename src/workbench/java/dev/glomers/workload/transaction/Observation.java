@@ -1,6 +1,6 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**

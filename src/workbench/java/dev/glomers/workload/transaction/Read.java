@@ -1,7 +1,7 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.OperationText;
+import dev.glomers.history.Operation;
+import dev.glomers.history.OperationText;
 import org.jspecify.annotations.Nullable;
 
 /** A completed read of one key, together with the client operation that contained it. */

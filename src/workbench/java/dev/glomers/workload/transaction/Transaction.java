@@ -1,7 +1,7 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Outcome;
+import dev.glomers.history.Operation;
+import dev.glomers.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 

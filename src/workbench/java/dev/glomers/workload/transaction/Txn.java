@@ -3,7 +3,7 @@ package dev.glomers.workload.transaction;
 import static us.bpsm.edn.Keyword.newKeyword;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.glomers.simulation.workload.JepsenForm;
+import dev.glomers.history.JepsenForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.glomers.workload.uniqueids;
 
-import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.history.Evidence;
+import dev.glomers.history.History;
+import dev.glomers.history.Operation;
 import dev.glomers.workload.uniqueids.UniqueIdsWorkload.GenerateOk;
 import java.math.BigDecimal;
 import java.math.MathContext;

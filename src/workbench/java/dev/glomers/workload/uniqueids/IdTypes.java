@@ -1,8 +1,8 @@
 package dev.glomers.workload.uniqueids;
 
+import dev.glomers.history.MaelstromVerdict;
+import dev.glomers.history.PlainJson;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.PlainJson;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;

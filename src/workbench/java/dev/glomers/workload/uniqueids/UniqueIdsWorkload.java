@@ -1,7 +1,7 @@
 package dev.glomers.workload.uniqueids;
 
+import dev.glomers.history.JepsenForm;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.guest.wasm.binary.ByteOutput;
 import dev.glomers.guest.wasm.binary.WasmBinary;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.glomers.guest.wasm.dwarf;
 
 import dev.glomers.guest.wasm.binary.ByteInput;
 import dev.glomers.guest.wasm.binary.WasmBinary;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
 import java.util.List;

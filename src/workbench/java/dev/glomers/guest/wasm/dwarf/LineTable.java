@@ -1,7 +1,7 @@
 package dev.glomers.guest.wasm.dwarf;
 
 import dev.glomers.guest.wasm.binary.ByteInput;
-import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

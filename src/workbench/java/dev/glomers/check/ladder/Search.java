@@ -1,0 +1,186 @@
+package dev.glomers.check.ladder;
+
+import dev.glomers.check.ladder.Trial.Outcome;
+import dev.glomers.explanation.recording.Transcript;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Keeps count of the runs on which the verdict of one part rests, and decides when the search for
+ * rare bugs has done enough. The search runs the later rounds of the part's {@link Conditions}, and
+ * at the very end further seeds of the official test.
+ *
+ * <p>One rule decides the number of those seeds: another seed runs if the cost of all runs so far,
+ * plus the cost of the last official run, fits the part's budget.
+ *
+ * <p>The usual search counts its work in messages, and not in seconds, so that the same nodes get
+ * the same verdict on every machine. Only the time that a user adds is real time.
+ */
+final class Search {
+  /**
+   * The size of the search.
+   *
+   * @param totalCost the {@linkplain #costOf cost} up to which further official seeds fill a check
+   * @param networkWork the number of messages for the trials that vary the network
+   * @param raceWork the number of messages for the trials that look for a race inside a node
+   * @param workPerNode the number of messages that cost as much as starting a node
+   * @param maxIds the number of IDs that the nodes can issue within a few seconds
+   */
+  record Budget(long totalCost, long networkWork, long raceWork, int workPerNode, int maxIds) {
+    /** With this budget, checking a textbook solution takes up to 17 CPU seconds on an EPYC. */
+    static final Budget OF_BEANS = new Budget(2_250_000, 30_000, 0, 20, 200_000);
+
+    /** A module needs many times as long for a message. */
+    static final Budget OF_MODULES = new Budget(105_000, 22_000, 12_000, 60, 30_000);
+
+    /**
+     * The {@link Ladder} limits the official runs of real processes. Each later round lasts half a
+     * minute, so the user has to ask for those.
+     */
+    static final Budget OF_PROCESSES = new Budget(Integer.MAX_VALUE, 0, 0, 0, 150_000);
+  }
+
+  /** Writing and parsing this many bytes takes about as long as delivering a message. */
+  private static final int BYTES_PER_MESSAGE = 400;
+
+  private enum Phase {
+    FIRST_TESTS,
+    LATER_ROUNDS,
+    HARDER_TESTS,
+    OFFICIAL_SEEDS
+  }
+
+  private final Ladder ladder;
+  private final Budget budget;
+  private final List<Trial> furtherOfficial;
+
+  /** The time for which the user wants the later rounds to last at least. */
+  private final Duration extraTime;
+
+  private Phase phase = Phase.FIRST_TESTS;
+  private int runCount;
+  private int officialRunCount;
+  private long longestPartitionNanos;
+  private long costOfLastOfficialRun;
+  private long totalCost;
+  private long networkWorkLeft;
+  private long raceWorkLeft;
+  private int furtherSeedCount;
+  private boolean usesNetwork;
+  private long allWork;
+  private double allPlannedOperations;
+  private long deadlineNanos;
+
+  Search(Ladder ladder, Budget budget, Duration extraTime) {
+    this.ladder = ladder;
+    this.budget = budget;
+    this.extraTime = extraTime;
+    furtherOfficial = ladder.furtherOfficial();
+    networkWorkLeft = budget.networkWork();
+    raceWorkLeft = budget.raceWork();
+  }
+
+  /** Counts a run of any test. */
+  void count(Outcome outcome) {
+    runCount++;
+    long work = workOf(outcome);
+    allWork += work;
+    totalCost += costOf(outcome);
+    allPlannedOperations += outcome.trial().plannedOperations();
+    usesNetwork |= outcome.run().serverMessages() > 0;
+    if (ladder.isOfficial(outcome.trial())) {
+      officialRunCount++;
+      costOfLastOfficialRun = costOf(outcome);
+    }
+    if (phase == Phase.OFFICIAL_SEEDS) {
+      furtherSeedCount++;
+    } else if (phase == Phase.LATER_ROUNDS && outcome.trial().looksForRace()) {
+      raceWorkLeft -= work;
+    } else if (phase == Phase.LATER_ROUNDS) {
+      networkWorkLeft -= work;
+    }
+    long startNanos = 0;
+    for (Transcript.FaultEvent event : outcome.transcript().faultEvents()) {
+      if (event.isStart()) {
+        startNanos = event.timeNanos();
+      } else if (event.blockedSenders().values().stream().anyMatch(senders -> !senders.isEmpty())) {
+        longestPartitionNanos = Math.max(longestPartitionNanos, event.timeNanos() - startNanos);
+      }
+    }
+  }
+
+  private long workOf(Outcome outcome) {
+    return outcome.run().messages()
+        + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
+  }
+
+  /** Messages can grow large in an official run, so its cost includes their size. */
+  private long costOf(Outcome outcome) {
+    return workOf(outcome) + outcome.transcript().sizeInBytes() / BYTES_PER_MESSAGE;
+  }
+
+  void beginOfficialSeeds() {
+    phase = Phase.OFFICIAL_SEEDS;
+  }
+
+  boolean hasBudgetForOfficialRun() {
+    return totalCost + costOfLastOfficialRun <= budget.totalCost();
+  }
+
+  /**
+   * Nodes that talk to no peer or store have met all that the network can do in the first round.
+   */
+  void beginLaterRounds() {
+    phase = Phase.LATER_ROUNDS;
+    if (!usesNetwork) {
+      networkWorkLeft = 0;
+    }
+    deadlineNanos = System.nanoTime() + extraTime.toNanos();
+  }
+
+  /** Returns whether the later rounds should run a trial. */
+  boolean hasBudgetFor(Trial trial) {
+    long workLeft = trial.looksForRace() ? raceWorkLeft : networkWorkLeft;
+    return workLeft > 0 || System.nanoTime() - deadlineNanos < 0;
+  }
+
+  void endLaterRounds() {
+    phase = Phase.HARDER_TESTS;
+    networkWorkLeft = 0;
+    raceWorkLeft = 0;
+  }
+
+  /** Estimates the number of messages that the search will still simulate. */
+  long workLeft() {
+    long ofRounds =
+        (usesNetwork ? Math.max(0, networkWorkLeft) : 0)
+            + (ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0);
+    double officialOperations =
+        furtherOfficial.stream().skip(furtherSeedCount).mapToDouble(Trial::plannedOperations).sum();
+    long ofAllSeeds = Math.round(officialOperations * allWork / Math.max(1, allPlannedOperations));
+    long affordable = (budget.totalCost() - totalCost) * allWork / Math.max(1, totalCost);
+    return Math.max(ofRounds, Math.min(ofRounds + ofAllSeeds, affordable));
+  }
+
+  /** Returns the rest of the time that the user has added. */
+  Duration extraTimeLeft() {
+    return switch (phase) {
+      case FIRST_TESTS -> extraTime;
+      case LATER_ROUNDS -> Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
+      case HARDER_TESTS, OFFICIAL_SEEDS -> Duration.ZERO;
+    };
+  }
+
+  /**
+   * Returns a phrase such as {@code 57 runs, 31 of them official, with partitions of up to 20 s}.
+   */
+  String describe() {
+    String runs = "%,d runs".formatted(runCount);
+    if (furtherSeedCount > 0) {
+      runs += ", %d of them official".formatted(officialRunCount);
+    }
+    return longestPartitionNanos == 0
+        ? runs
+        : "%s, with partitions of up to %.0f s".formatted(runs, longestPartitionNanos / 1e9);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.glomers.history;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A check that could not be made in a run, with the reason. A skipped check does not make the run
+ * invalid, but some {@linkplain #leavesVerdictOpen make it inconclusive}. Reports list each as "not
+ * checked".
+ */
+public sealed interface SkippedCheck {
+  /** Returns a text for people: the name of the skipped check, a colon, and the reason. */
+  String description();
+
+  /**
+   * Returns whether the test asked for this check, and the run could not decide it, so that a bug
+   * may have gone unnoticed.
+   */
+  default boolean leavesVerdictOpen() {
+    return false;
+  }
+
+  /** Restores a skipped check from its description, as a sweep line stores it. */
+  static SkippedCheck ofDescription(String description) {
+    for (Simple known : Simple.values()) {
+      if (known.description().equals(description)) {
+        return known;
+      }
+    }
+    return EndedEarly.parse(description).orElseGet(() -> new Text(description));
+  }
+
+  /** The skipped checks that need no further data. */
+  enum Simple implements SkippedCheck {
+    NODES_WERE_DOWN("availability: nodes were killed or paused"),
+    FAULTS_NEVER_ENDED("liveness and convergence: the faults never ended"),
+    MINORITY_NEVER_HEALED("nodes outside the core: the faults never ended for them"),
+    RUN_ENDED_EARLY("the rest of the run: the failure stopped it"),
+    MANUAL_REQUESTS("the history: the checker does not know the requests that were sent by hand"),
+    NO_INVARIANTS("invariants during the run: the nodes state none"),
+    VERSIONS_NOT_INSPECTABLE("the full order of each key's versions: the nodes do not expose it"),
+    NO_ISOLATION_MODEL("isolation: none of the requested consistency models is transactional"),
+    LATENCY_ENDED(
+        "recovery on a slow network: the latency could cause timeouts in any algorithm, so it ended with the faults"),
+    SEQ_KV_WENT_BACK(
+        "went-back: reads from seq-kv went back themselves, through a bug of Maelstrom that --no-wrap-around turns off");
+
+    private final String description;
+
+    Simple(String description) {
+      this.description = description;
+    }
+
+    @Override
+    public String description() {
+      return description;
+    }
+
+    @Override
+    public boolean leavesVerdictOpen() {
+      return this == RUN_ENDED_EARLY || this == MANUAL_REQUESTS || this == SEQ_KV_WENT_BACK;
+    }
+  }
+
+  /** The clients stopped at some time before the end, because the run was certain to be invalid. */
+  record EndedEarly(long timeMillis) implements SkippedCheck {
+    private static final Pattern TIME =
+        Pattern.compile("ended early, because it was certain to fail at (\\d{1,9})[.,](\\d{3}) s");
+
+    @Override
+    public String description() {
+      return ("the rest of the run: the test ended early, because it was certain to fail at %.3f s"
+              + " (--run-to-end runs all of it)")
+          .formatted(timeMillis / 1e3);
+    }
+
+    @Override
+    public boolean leavesVerdictOpen() {
+      return true;
+    }
+
+    private static Optional<SkippedCheck> parse(String description) {
+      Matcher time = TIME.matcher(description);
+      return time.find()
+          ? Optional.of(new EndedEarly(Long.parseLong(time.group(1) + time.group(2))))
+          : Optional.empty();
+    }
+  }
+
+  /** The machine was so busy that it ran events late, which adds to the measured latencies. */
+  record MachineOverloaded(long maxDelayMillis) implements SkippedCheck {
+    @Override
+    public String description() {
+      return "latencies up to %d ms: this machine at times ran that far behind"
+          .formatted(maxDelayMillis);
+    }
+  }
+
+  /**
+   * None of some operations succeeded, but a correct node could have failed all of them too.
+   *
+   * @param operation names these operations in the singular, as in {@code cas} or {@code operation
+   *     at n1}
+   */
+  record NoSuccess(String operation, Excuse excuse) implements SkippedCheck {
+    @Override
+    public boolean leavesVerdictOpen() {
+      return true;
+    }
+
+    @Override
+    public String description() {
+      return "never-ok: no %s succeeded, but %s".formatted(operation, excuse.description);
+    }
+  }
+
+  /** The search for a linearization of one key gave up at a limit on its size. */
+  record SearchTooLarge(int key, int limit, String limitedQuantity) implements SkippedCheck {
+    @Override
+    public boolean leavesVerdictOpen() {
+      return true;
+    }
+
+    @Override
+    public String description() {
+      return "whether key %d is linearizable: more than %d %s"
+          .formatted(key, limit, limitedQuantity);
+    }
+  }
+
+  /** A skipped check that was read from a file, or that a user's program has supplied. */
+  record Text(String description) implements SkippedCheck {
+    /** The name of the check that is skipped if the simulator runs a bean differently. */
+    public static final String REAL_VERDICT = "the verdict of real processes";
+
+    /** The stored form has only these names to tell the kinds apart, so they must never change. */
+    private static final List<String> NAMES_OF_OPEN_CHECKS =
+        List.of(
+            "never-ok",
+            "went-back",
+            "whether key",
+            "the history",
+            "the rest of the run",
+            REAL_VERDICT);
+
+    @Override
+    public boolean leavesVerdictOpen() {
+      return NAMES_OF_OPEN_CHECKS.stream().anyMatch(description::startsWith);
+    }
+  }
+
+  /** A possible reason why operations failed that is not the fault of the nodes. */
+  enum Excuse {
+    FAULTS("faults may be the reason"),
+    SLOW_NETWORK("the network's latency may be the reason"),
+    SHORT_TEST("the test may be too short"),
+    FAILURES_ALLOWED("a correct node may fail some operations"),
+    NEVER_HEALED("the faults never ended for that node");
+
+    private final String description;
+
+    Excuse(String description) {
+      this.description = description;
+    }
+  }
+}
