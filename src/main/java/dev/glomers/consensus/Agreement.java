@@ -6,7 +6,7 @@ import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;

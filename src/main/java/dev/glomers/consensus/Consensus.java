@@ -1,5 +1,6 @@
 package dev.glomers.consensus;
 
+import dev.glomers.config.ConfigChecks;
 import dev.glomers.consensus.Messages.AppendEntries;
 import dev.glomers.consensus.Messages.Appended;
 import dev.glomers.consensus.Messages.RequestVote;
@@ -7,15 +8,14 @@ import dev.glomers.consensus.Messages.Vote;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Cluster;
-import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.NonBlockingFuture;
-import dev.glomers.runtime.ReplyDeadline;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.host.ReplyDeadline;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import dev.glomers.support.error.InvalidSettingException;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;

@@ -1,6 +1,6 @@
 package dev.glomers.consensus;
 
-import dev.glomers.runtime.TimeoutEstimator;
+import dev.glomers.runtime.host.TimeoutEstimator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.scheduling.Membership;
 import dev.glomers.runtime.Durability;
-import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

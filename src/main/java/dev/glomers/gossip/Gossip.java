@@ -1,5 +1,6 @@
 package dev.glomers.gossip;
 
+import dev.glomers.config.ConfigChecks;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.peers.Batch;
@@ -8,16 +9,15 @@ import dev.glomers.gossip.persistence.DiskJournal;
 import dev.glomers.gossip.persistence.KvPersister;
 import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.runtime.Cluster;
-import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;

@@ -4,7 +4,7 @@ import dev.glomers.gossip.persistence.Persister;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Deferred;
-import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

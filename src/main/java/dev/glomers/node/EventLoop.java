@@ -1,12 +1,12 @@
 package dev.glomers.node;
 
 import dev.glomers.protocol.Message;
-import dev.glomers.runtime.Node;
-import dev.glomers.runtime.NodeBug;
-import dev.glomers.runtime.NodeStack;
 import dev.glomers.runtime.StorageException;
-import dev.glomers.runtime.SwallowedErrors;
-import dev.glomers.runtime.Watchdog;
+import dev.glomers.runtime.host.Node;
+import dev.glomers.runtime.watchdog.NodeBug;
+import dev.glomers.runtime.watchdog.NodeStack;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
+import dev.glomers.runtime.watchdog.Watchdog;
 import dev.glomers.support.concurrent.Tasks;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.glomers.node;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.glomers.node;
 
-import dev.glomers.runtime.ReplyDeadline;
-import dev.glomers.runtime.Transport;
+import dev.glomers.runtime.host.ReplyDeadline;
+import dev.glomers.runtime.host.Transport;
 import dev.glomers.support.error.BrokenPipe;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.glomers.node;
 
-import dev.glomers.runtime.Watchdog;
+import dev.glomers.runtime.watchdog.Watchdog;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 

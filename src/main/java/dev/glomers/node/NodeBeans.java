@@ -2,10 +2,10 @@ package dev.glomers.node;
 
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
+import dev.glomers.runtime.host.Messenger;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;

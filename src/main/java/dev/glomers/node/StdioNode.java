@@ -2,8 +2,8 @@ package dev.glomers.node;
 
 import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.runtime.Messenger;
-import dev.glomers.runtime.Node;
+import dev.glomers.runtime.host.Messenger;
+import dev.glomers.runtime.host.Node;
 import dev.glomers.support.error.UserError;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;

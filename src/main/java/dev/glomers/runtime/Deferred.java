@@ -1,5 +1,6 @@
 package dev.glomers.runtime;
 
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

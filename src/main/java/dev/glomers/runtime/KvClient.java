@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.glomers.runtime;
 
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

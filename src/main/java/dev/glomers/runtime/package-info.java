@@ -1,5 +1,5 @@
 /**
- * The API that a challenge is written against, and the internal classes that host a challenge.
+ * The API that a challenge is written against.
  *
  * <p>A <em>challenge</em> is the program that every node of a cluster runs, such as a solution to
  * one of the Gossip Glomers exercises. A challenge never touches a thread, a clock, a file or
@@ -45,21 +45,10 @@
  * event loop ends the node with status 2, even if a handler's stage or a stage of the runtime has
  * caught that error.
  *
- * <h2>Internal classes, which host a challenge</h2>
+ * <h2>Outside the API</h2>
  *
- * <p>The remaining classes are not part of the API, and may change in any release. Some are public
- * because the real process, the simulator and this project's engines use them from other packages.
- *
- * <ul>
- *   <li>{@link Node} dispatches incoming messages to the handlers in its {@link HandlerRegistry},
- *       and reports to the simulator's {@link HandlerListener}.
- *   <li>{@link Messenger} implements {@code MessageBus} on a {@link Transport}, and sends no reply
- *       after its {@link ReplyDeadline}.
- *   <li>{@link TimeoutEstimator} and {@link RequestAgeEstimator} estimate the network's delays.
- *   <li>{@link Watchdog}, {@link NonBlockingFuture}, {@link SwallowedErrors}, {@link NodeBug},
- *       {@link NodeStack} and {@link WrongResults} detect and report a challenge's bugs.
- *   <li>{@link ConfigChecks} and {@link Deferred} are helpers of this project's engines and
- *       solutions.
- * </ul>
+ * <p>{@link Deferred} is a helper of this project's engines and solutions. The subpackage {@code
+ * host} runs a challenge, and {@code watchdog} detects its bugs. All three may change in any
+ * release.
  */
 package dev.glomers.runtime;

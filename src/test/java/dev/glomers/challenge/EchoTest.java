@@ -2,8 +2,8 @@ package dev.glomers.challenge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
+import dev.glomers.runtime.host.TestNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.runtime.Messenger;
-import dev.glomers.runtime.Node;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.runtime.host.Messenger;
+import dev.glomers.runtime.host.Node;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.wire.Codec;
-import dev.glomers.runtime.Messenger;
-import dev.glomers.runtime.Node;
 import dev.glomers.runtime.TestScheduler;
+import dev.glomers.runtime.host.Messenger;
+import dev.glomers.runtime.host.Node;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.glomers.gossip;
 
 import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.ForwardingStorage;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package dev.glomers.injection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.config.ConfigChecks;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
-import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Storage;
 import dev.glomers.simulation.Collaborators;

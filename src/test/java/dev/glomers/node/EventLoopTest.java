@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.runtime.Challenge;
-import dev.glomers.runtime.Messenger;
-import dev.glomers.runtime.Node;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.runtime.host.Messenger;
+import dev.glomers.runtime.host.Node;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package dev.glomers.session;
 
-import dev.glomers.simulation.world.StallMonitor;
+import dev.glomers.runtime.watchdog.StallMonitor;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.ExitStatus;

@@ -3,7 +3,7 @@ package dev.glomers.simulation;
 import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.SkippedCheck;
 import dev.glomers.injection.inspection.Caveat;
-import dev.glomers.runtime.NodeBug;
+import dev.glomers.runtime.watchdog.NodeBug;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.simulation.world.NodeBugEvidence;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.glomers.browser.patch;
 
-import dev.glomers.runtime.SwallowedErrors;
+import dev.glomers.runtime.watchdog.StallMonitor;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
-import dev.glomers.simulation.world.StallMonitor;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Notice;
 import io.quarkus.logging.Log;

@@ -1,6 +1,7 @@
 package dev.glomers.challenge.kafka;
 
 import dev.glomers.challenge.kafka.MergedLogs.Entry;
+import dev.glomers.config.ConfigChecks;
 import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.gossip.Replication;
@@ -9,7 +10,6 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
-import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;

@@ -8,7 +8,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

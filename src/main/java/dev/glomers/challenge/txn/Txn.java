@@ -1,15 +1,15 @@
 package dev.glomers.challenge.txn;
 
 import dev.glomers.challenge.MicroOperation;
+import dev.glomers.config.ConfigChecks;
 import dev.glomers.gossip.Gossip;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
-import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Inspectable;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;

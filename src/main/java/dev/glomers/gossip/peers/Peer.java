@@ -5,7 +5,7 @@ import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.TimeoutEstimator;
+import dev.glomers.runtime.host.TimeoutEstimator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static dev.glomers.gossip.peers.Durations.max;
 import static dev.glomers.gossip.peers.Durations.min;
 import static dev.glomers.gossip.peers.Durations.scale;
 
-import dev.glomers.runtime.TimeoutEstimator;
+import dev.glomers.runtime.host.TimeoutEstimator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.glomers.gossip.persistence;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;

@@ -5,7 +5,7 @@ import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.RttEstimator;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.TimeoutEstimator;
+import dev.glomers.runtime.host.TimeoutEstimator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package dev.glomers.challenge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.runtime.KvClient;
-import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
+import dev.glomers.runtime.host.TestNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.glomers.gossip.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.runtime.TimeoutEstimator;
+import dev.glomers.runtime.host.TimeoutEstimator;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

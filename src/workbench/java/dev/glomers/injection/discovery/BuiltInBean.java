@@ -1,10 +1,10 @@
 package dev.glomers.injection.discovery;
 
 import dev.glomers.runtime.KvClient;
-import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
+import dev.glomers.runtime.host.Messenger;
 import io.quarkus.arc.log.LoggerName;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;

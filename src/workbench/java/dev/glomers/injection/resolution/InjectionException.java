@@ -1,6 +1,6 @@
 package dev.glomers.injection.resolution;
 
-import dev.glomers.runtime.NodeStack;
+import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.error.UserFacing;
 import java.util.List;

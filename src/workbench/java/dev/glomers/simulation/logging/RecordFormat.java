@@ -1,6 +1,6 @@
 package dev.glomers.simulation.logging;
 
-import dev.glomers.runtime.NodeStack;
+import dev.glomers.runtime.watchdog.NodeStack;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -2,7 +2,7 @@ package dev.glomers.simulation.network;
 
 import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
-import dev.glomers.runtime.Node;
+import dev.glomers.runtime.host.Node;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

@@ -1,7 +1,8 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.runtime.NodeBug;
-import dev.glomers.runtime.Watchdog;
+import dev.glomers.runtime.watchdog.NodeBug;
+import dev.glomers.runtime.watchdog.StallMonitor;
+import dev.glomers.runtime.watchdog.Watchdog;
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.network.Clock;

@@ -1,8 +1,8 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.runtime.NodeBug;
-import dev.glomers.runtime.NodeStack;
-import dev.glomers.runtime.Watchdog;
+import dev.glomers.runtime.watchdog.NodeBug;
+import dev.glomers.runtime.watchdog.NodeStack;
+import dev.glomers.runtime.watchdog.Watchdog;
 import dev.glomers.support.concurrent.Tasks;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

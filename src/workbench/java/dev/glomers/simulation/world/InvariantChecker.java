@@ -3,7 +3,7 @@ package dev.glomers.simulation.world;
 import dev.glomers.history.Anomaly;
 import dev.glomers.history.SkippedCheck;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.Node;
+import dev.glomers.runtime.host.Node;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.world.InvariantViolation.BrokenInvariant;
 import dev.glomers.simulation.world.InvariantViolation.ConditionFalse;

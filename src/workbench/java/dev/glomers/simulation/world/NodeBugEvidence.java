@@ -3,7 +3,7 @@ package dev.glomers.simulation.world;
 import dev.glomers.history.Anomaly;
 import dev.glomers.history.Evidence;
 import dev.glomers.history.Operation;
-import dev.glomers.runtime.NodeBug;
+import dev.glomers.runtime.watchdog.NodeBug;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.wire.Codec;
-import dev.glomers.runtime.NodeStack;
+import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
@@ -95,7 +95,7 @@ final class OriginTracker {
     replyLines = null;
   }
 
-  /** See {@link dev.glomers.runtime.HandlerListener#beforeReply}. */
+  /** See {@link dev.glomers.runtime.host.HandlerListener#beforeReply}. */
   void beginReply(Message request, Object result, @Nullable Throwable registration) {
     Throwable bug = result instanceof Throwable error ? error.getCause() : null;
     Origin ofStage = unfinishedHandlers.get(RequestId.of(request));

@@ -1,10 +1,10 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.ActiveFaults.Delay;
 import dev.glomers.simulation.network.ActiveFaults.Hazard;

@@ -1,8 +1,8 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

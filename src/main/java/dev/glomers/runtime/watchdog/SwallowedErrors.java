@@ -1,0 +1,93 @@
+package dev.glomers.runtime.watchdog;
+
+import dev.glomers.protocol.RpcException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds an {@link Error} that a stage has caught, so that the error ends the node. A {@link
+ * CompletableFuture} catches whatever its callbacks throw. After a full heap, a node would
+ * otherwise continue with half of a change, or wait for ever.
+ *
+ * <p>Each event loop has one instance, which its {@link Watchdog} holds.
+ */
+public final class SwallowedErrors {
+  private static final ThreadLocal<@Nullable SwallowedErrors> OF_THREAD = new ThreadLocal<>();
+
+  /** The instance that this one has replaced on its thread, if one simulation runs in another. */
+  private final @Nullable SwallowedErrors outer = OF_THREAD.get();
+
+  /** The stages that the current event has derived from other stages. */
+  private final List<CompletableFuture<?>> newStages = new ArrayList<>();
+
+  /** The first error that a stage has caught during the current event. */
+  private @Nullable Error error;
+
+  SwallowedErrors() {}
+
+  /** Collects the errors of the calling thread, which is an event loop, until {@link #detach}. */
+  void attach() {
+    OF_THREAD.set(this);
+  }
+
+  void detach() {
+    OF_THREAD.set(outer);
+  }
+
+  /** Watches a stage that has just been created to receive the outcome of a callback. */
+  static void watch(CompletableFuture<?> stage) {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop == null) {
+      reportWhenFailed(stage);
+    } else {
+      // If the callback runs at once, the new stage gets its outcome without notifying anyone. The
+      // stage is therefore examined at the end of the event.
+      ofLoop.newStages.add(stage);
+    }
+  }
+
+  private static void reportWhenFailed(CompletableFuture<?> stage) {
+    // The result of allOf is a plain future, so this callback is not watched in turn.
+    var unused =
+        CompletableFuture.allOf(stage)
+            .exceptionally(
+                failure -> {
+                  if (RpcException.from(failure).getCause() instanceof Error caught) {
+                    report(caught);
+                  }
+                  return null;
+                });
+  }
+
+  /** Ends the node after the loop's current event. Another thread treats the error as uncaught. */
+  public static void report(Error caught) {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop == null) {
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, caught);
+    } else if (ofLoop.error == null) {
+      ofLoop.error = caught;
+    }
+  }
+
+  /** Throws the error that a stage has caught, if any. This must be the last step of each event. */
+  public static void rethrow() {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop == null || (ofLoop.error == null && ofLoop.newStages.isEmpty())) {
+      return;
+    }
+    for (CompletableFuture<?> stage : ofLoop.newStages) {
+      if (!stage.isDone() || stage.isCompletedExceptionally()) {
+        reportWhenFailed(stage);
+      }
+    }
+    ofLoop.newStages.clear();
+    Error caught = ofLoop.error;
+    ofLoop.error = null;
+    if (caught != null) {
+      throw caught;
+    }
+  }
+}
