@@ -25,6 +25,7 @@ import jakarta.enterprise.context.NormalScope;
 import jakarta.inject.Scope;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -35,6 +36,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.Stream;
 
 /**
  * Enforces the two rules of the design: dependencies between packages point one way, and the
@@ -77,54 +79,67 @@ public class ArchitectureTest {
           "java.util.random.RandomGenerator.getDefault",
           "java.util.random.RandomGenerator.of");
 
-  /** The packages of the workbench. */
+  /** The layers of the workbench, from the top. */
   public static final List<String> WORKBENCH =
       List.of(
           "cli",
-          "testing",
-          "output",
+          "check",
           "session",
-          "spec",
-          "sweep",
-          "guest",
-          "explanation",
+          "testing",
           "nativeimage",
+          "output",
+          "sweep",
+          "spec",
+          "explanation",
+          "guest",
           "simulation",
-          "workload");
+          "workload",
+          "history",
+          "injection");
 
-  /** The packages that a node's process may load. */
+  /** The layers that a node's process may load, from the top. All are below the workbench. */
   private static final List<String> NODE =
       List.of(
+          "startup",
           "node",
           "challenge",
           "gossip",
           "consensus",
+          "runtime.host",
           "runtime",
-          "protocol",
+          "runtime.watchdog",
           "part",
           "config",
-          "startup",
+          "protocol",
           "support");
 
-  @ArchTest
-  static void onlyTheEntryPointBelongsToNeitherProduct(JavaClasses classes) {
-    JavaClasses outsideOfBoth =
-        classes
-            .that(resideOutsideOfPackages(withSubpackages(WORKBENCH)))
-            .that(resideOutsideOfPackages(withSubpackages(NODE)));
-    assertThat(outsideOfBoth.stream().map(JavaClass::getName))
-        .filteredOn(name -> !name.endsWith(".package-info"))
-        .containsExactly(Main.class.getName());
-  }
+  /** {@code Main} is above all layers. */
+  private static final List<String> LAYERS =
+      Stream.of(List.of("Main"), WORKBENCH, NODE).flatMap(List::stream).toList();
 
   @ArchTest
-  static final ArchRule aNodeUsesNothingOfTheWorkbench =
-      noClasses()
-          .that()
-          .resideInAnyPackage(withSubpackages(NODE))
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(withSubpackages(WORKBENCH));
+  static void noLayerDependsOnAHigherOne(JavaClasses classes) {
+    assertThat(
+            classes.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(
+                    dependency ->
+                        dependency.getTargetClass().getPackageName().startsWith("dev.glomers"))
+                .filter(
+                    dependency ->
+                        depth(dependency.getTargetClass()) < depth(dependency.getOriginClass())))
+        .isEmpty();
+  }
+
+  /** Returns the index of a class's layer, which is the longest one that contains the class. */
+  private static int depth(JavaClass type) {
+    String name = type.getBaseComponentType().getName() + ".";
+    return LAYERS.stream()
+        .filter(layer -> name.startsWith(ROOT + layer + "."))
+        .max(Comparator.comparing(String::length))
+        .map(LAYERS::indexOf)
+        .orElseThrow(() -> new AssertionError(type.getName() + " belongs to no layer"));
+  }
 
   /** A node loads every bean and mapping of the application, whether or not it uses them. */
   @ArchTest
@@ -152,16 +167,6 @@ public class ArchitectureTest {
   static final ArchRule packagesFormNoDependencyCycles =
       slices().matching("dev.glomers.(**)").should().beFreeOfCycles();
 
-  /** The rule above compares single packages, and would allow a cycle between these two trees. */
-  @ArchTest
-  static final ArchRule theSimulationKnowsNothingOfExplanations =
-      noClasses()
-          .that()
-          .resideInAPackage("dev.glomers.simulation..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("dev.glomers.explanation..");
-
   private static String[] withSubpackages(List<String> names) {
     return names.stream().map(name -> ROOT + name + "..").toArray(String[]::new);
   }
@@ -177,7 +182,7 @@ public class ArchitectureTest {
           .resideInAPackage("picocli..");
 
   /**
-   * Four kinds of cycles are intended: a workload and its checker share message types, Raft's roles
+   * Five kinds of cycles are intended: a workload and its checker share message types, an operation prints itself with OperationText, Raft's roles
    * hand over to each other, Json converts itself with the binding that reads and writes it, and
    * the fast binding hands values to Jackson's mapper or to a sorter, which may hand parts back.
    */
@@ -188,7 +193,7 @@ public class ArchitectureTest {
               new SliceAssignment() {
                 @Override
                 public SliceIdentifier getIdentifierOf(JavaClass type) {
-                  return type.getName().matches(".*[.](workload|consensus)[.].*")
+                  return type.getName().matches(".*[.](workload|history|consensus)[.].*")
                       ? SliceIdentifier.ignore()
                       : SliceIdentifier.of(type.getName().replaceAll("\\$.*", ""));
                 }

@@ -27,9 +27,8 @@
  * </ol>
  *
  * <p>The exception is that {@code Json.of} and {@code Json.as} are shortcuts to {@code JsonWriter}
- * and {@code ValueReaders}. These methods are released API, so the fast binding has to share this
- * package with {@code Json}. {@code ArchitectureTest} lets {@code Json} use no other class of the
- * binding.
+ * and {@code ValueReaders}. These methods are API, so the fast binding has to share this package
+ * with {@code Json}. {@code ArchitectureTest} lets {@code Json} use no other class of the binding.
  *
  * <h2>Why there are two bindings</h2>
  *

@@ -1,7 +1,6 @@
 /**
- * The types in which a run reports what its clients did and what was wrong with the replies. They
- * appear in the released signatures of {@code Run} and {@code Trace}, so they keep this package.
- * The workloads and their checkers are in {@link dev.glomers.workload}.
+ * The types in which a run reports what its clients did and what was wrong with the replies. The
+ * workloads and their checkers are in the package {@code workload}.
  *
  * <p>A {@link dev.glomers.history.History} lists each {@link dev.glomers.history.Operation} with
  * its {@code Outcome}; {@code OperationText} and {@code JepsenForm} write an operation for people

@@ -17,6 +17,9 @@
  *       is a {@code Container}.
  * </ol>
  *
+ * <p>The subpackage {@code inspection} searches a challenge for static state, real time and
+ * threads.
+ *
  * <p>The browser build runs the first two stages while it is built, and replaces the third by
  * generated code.
  */

@@ -28,8 +28,7 @@
  * <p>{@code search} runs many simulations on top of this package. The others are below it:
  *
  * <ul>
- *   <li>{@code injection}, {@code inspection} and {@code logging}: CDI and logging for simulated
- *       nodes, and the search of a challenge for static state, real time and threads;
+ *   <li>{@code logging}: the logs of simulated nodes;
  *   <li>{@code limits}: the refusal of tests that are too large;
  *   <li>{@code check}: the verdict on a run;
  *   <li>{@code client}: the clients, which send the operations of a {@link
@@ -37,9 +36,7 @@
  *   <li>{@code fault}: the catalog of faults, and the nemesis that injects them;
  *   <li>{@code world}: nodes, disks, client connections and the checks of invariants;
  *   <li>{@code service}: Maelstrom's key-value stores and timestamp oracle;
- *   <li>{@code network}: the clock, message delivery and the trace;
- *   <li>{@code evidence}: the anomalies that can occur in any workload;
- *   <li>{@code workload}: the types in which a run reports its history and its anomalies.
+ *   <li>{@code network}: the clock, message delivery and the trace.
  * </ul>
  *
  * <h2>Fidelity</h2>

@@ -1,7 +1,8 @@
 /**
  * The operations that simulated clients perform, and the checkers that verify the results. This
- * package has the interfaces and the shared helpers, and each workload has a subpackage. Begin with
- * {@link dev.glomers.workload.Workload}, and then read the smallest workload, {@link
+ * package has the interfaces and the shared helpers, and each workload has a subpackage. The
+ * subpackage {@code evidence} has the anomalies that can occur in any workload. Begin with {@link
+ * dev.glomers.workload.Workload}, and then read the smallest workload, {@link
  * dev.glomers.workload.echo}.
  *
  * <p>A workload generates operations with the same distribution as Maelstrom. A {@link
