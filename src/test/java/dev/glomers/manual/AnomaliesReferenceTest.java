@@ -53,23 +53,24 @@ class AnomaliesReferenceTest {
     new GeneratedSection(PAGE, "kinds").assertIsUpToDate(lists);
   }
 
-  /** Returns a catalog's title, and each of its rules with the kinds that enforce that rule. */
+  /** Returns a catalog's title, and its kinds under the sources of their rules. */
   private static String section(AnomalyCatalog catalog) {
-    Map<Basis, List<AnomalyKind>> kindsByBasis =
+    Map<String, List<AnomalyKind>> kindsByHeading =
         catalog.kinds().stream()
             .sorted(Comparator.comparing(kind -> kind.basis() instanceof Basis.Advice))
-            .collect(groupingBy(AnomalyKind::basis, LinkedHashMap::new, toList()));
+            .collect(groupingBy(kind -> heading(kind.basis()), LinkedHashMap::new, toList()));
     StringBuilder section = new StringBuilder("## " + catalog.title() + "\n\n");
-    kindsByBasis.forEach(
-        (basis, kinds) -> section.append("- " + describe(basis) + "\n" + items(kinds)));
+    kindsByHeading.forEach(
+        (heading, kinds) -> section.append("- " + heading + "\n" + items(kinds)));
     return section.toString();
   }
 
-  private static String describe(Basis basis) {
+  /** Omits the rule itself, which mirrors the meanings of its kinds and which a report quotes. */
+  private static String heading(Basis basis) {
     String link = "([%s](%s))".formatted(basis.source().title(), basis.source().link());
     return basis instanceof Basis.Advice advice
-        ? "**Weakness.** %s %s %s".formatted(advice.rule(), advice.leeway(), link)
-        : "**Failure.** %s %s".formatted(basis.rule(), link);
+        ? "**Weakness.** " + advice.leeway() + " " + link
+        : "**Failure** " + link;
   }
 
   /** Returns a nested list of the kinds, in which kinds with the same meaning share an item. */

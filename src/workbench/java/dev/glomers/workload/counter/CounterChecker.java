@@ -52,7 +52,7 @@ public final class CounterChecker implements Checker {
           .kind("lost-add", MISSING_DATA, AFTER_RECOVERY)
           .meaning("A final read returned less than every possible sum.")
           .basis(FINAL_READS_ARE_EXACT)
-          .checkedByMaelstrom("unless a refused add explains the value")
+          .checkedByMaelstrom()
           .declare();
 
   private static final AnomalyKind WRONG_SUM =
@@ -62,7 +62,7 @@ public final class CounterChecker implements Checker {
               "A final read returned any other impossible sum, for example because an add was"
                   + " applied twice.")
           .basis(FINAL_READS_ARE_EXACT)
-          .checkedByMaelstrom("unless a refused add explains the value")
+          .checkedByMaelstrom()
           .declare();
 
   private static final AnomalyKind DIVERGED =

@@ -83,7 +83,7 @@ public final class CommonAnomalies {
               "A node stopped reading its stdin, and the waiting messages filled an eighth of"
                   + " the workbench's heap.")
           .basis(ONLY_MESSAGES)
-          .checkedByMaelstrom("through the timeouts")
+          .checkedByMaelstrom()
           .hint("Keep reading stdin while handlers wait.")
           .declare();
 

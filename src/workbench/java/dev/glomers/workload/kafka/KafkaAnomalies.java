@@ -72,7 +72,7 @@ public final class KafkaAnomalies {
           .kind("poll-skip", WRONG_DATA, AT_ONCE)
           .meaning("A poll began too far into the log, so the client missed a message.")
           .basis(POLLS_ARE_CONTIGUOUS)
-          .checkedByMaelstrom("except in a client's first poll of a key")
+          .checkedByMaelstrom()
           .declare();
 
   static final AnomalyKind INT_POLL_SKIP =
@@ -88,7 +88,7 @@ public final class KafkaAnomalies {
           .kind("nonmonotonic-poll", WRONG_DATA, AT_ONCE)
           .meaning("A poll began before the offset that the client requested.")
           .basis(POLLS_ARE_CONTIGUOUS)
-          .checkedByMaelstrom("except in a client's first poll of a key")
+          .checkedByMaelstrom()
           .certainOnlyIf(KafkaAnomalies::isInMaelstromsHistory)
           .declare();
 
@@ -99,7 +99,7 @@ public final class KafkaAnomalies {
               "A message received a lower offset than the same client's previous message to"
                   + " that key.")
           .basis(OFFSETS_ARE_UNIQUE)
-          .checkedByMaelstrom("unless the client polled other keys in between")
+          .checkedByMaelstrom()
           .declare();
 
   static final AnomalyKind LOST_WRITE =
@@ -151,7 +151,7 @@ public final class KafkaAnomalies {
           .kind("never-sent", WRONG_DATA, AT_ONCE)
           .meaning("A poll returned a message that no client sent to that key.")
           .basis(POLLS_ARE_CONTIGUOUS)
-          .checkedByMaelstrom("in that its checker crashes")
+          .checkedByMaelstrom()
           .certainOnlyIf(KafkaAnomalies::isInMaelstromsHistory)
           .declare();
 

@@ -71,7 +71,7 @@ public final class TransactionAnomalies {
                   + " Under a weak model, only a missed write of its own counts, and only if"
                   + " no other transaction's write can have replaced it.")
           .basis(STEPS_RUN_IN_ORDER)
-          .checkedByMaelstrom("unless the earlier read returned `null`")
+          .checkedByMaelstrom()
           .declare();
 
   public static final AnomalyKind FUTURE_READ =
@@ -79,7 +79,7 @@ public final class TransactionAnomalies {
           .kind("future-read", WRONG_DATA, AT_ONCE)
           .meaning("A read returned a value that its own transaction writes only later.")
           .basis(STEPS_RUN_IN_ORDER)
-          .checkedByMaelstrom("in lists")
+          .checkedByMaelstrom()
           .declare();
 
   public static final AnomalyKind NEVER_WRITTEN =
@@ -87,7 +87,7 @@ public final class TransactionAnomalies {
           .kind("never-written", WRONG_DATA, AT_ONCE)
           .meaning("A read returned a value that no transaction wrote to that key.")
           .basis(READS_RETURN_WRITES)
-          .checkedByMaelstrom("in lists, in that its checker crashes")
+          .checkedByMaelstrom()
           .certainOnlyIf(TransactionAnomalies::cannotBeWrittenLater)
           .declare();
 
@@ -304,7 +304,7 @@ public final class TransactionAnomalies {
                   + " list. If stale reads are allowed, only a final read counts.")
           .basis(APPENDS_TAKE_EFFECT)
           .possibleOnlyIf(TransactionAnomalies::isOfLists)
-          .checkedByMaelstrom("as a cycle, if stale reads are forbidden")
+          .checkedByMaelstrom()
           .declare();
 
   private TransactionAnomalies() {}
