@@ -40,7 +40,7 @@ final class CommandMarkdown {
         "");
   }
 
-  /** Returns a section for each subcommand, with the options that only that subcommand has. */
+  /** Returns a section for each subcommand, with its summary and the options that only it has. */
   String commandSections() {
     return subcommands.stream().map(this::commandSection).collect(joining());
   }
@@ -75,7 +75,7 @@ final class CommandMarkdown {
     List<String> blocks = new ArrayList<>();
     blocks.add("## " + command.qualifiedName());
     blocks.add(code(String.join(" ", command.usageMessage().customSynopsis())));
-    blocks.add(paragraph(String.join(" ", command.usageMessage().description())));
+    blocks.add(paragraph(command.usageMessage().description()[0]));
 
     StringBuilder items = new StringBuilder();
     for (ArgSpec argument : command.positionalParameters()) {
@@ -85,19 +85,8 @@ final class CommandMarkdown {
       items.append(isShared(option) ? "" : item(option, ""));
     }
     blocks.add(items.toString().strip());
-    blocks.add(notesOnSharedOptions(command));
     blocks.removeIf(String::isEmpty);
     return String.join("\n\n", blocks) + "\n\n";
-  }
-
-  /** Returns the notes that only this command has about the shared options. */
-  private static String notesOnSharedOptions(CommandSpec command) {
-    String notes =
-        OptionGroup.of(command).stream()
-            .filter(group -> group != OptionGroup.TEST)
-            .map(group -> group.noteIn(command))
-            .collect(joining(" "));
-    return paragraph(notes.strip());
   }
 
   private static List<OptionSpec> visibleOptions(CommandSpec command) {

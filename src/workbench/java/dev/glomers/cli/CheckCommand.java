@@ -50,9 +50,10 @@ final class CheckCommand implements Callable<Integer> {
       paramLabel = "<part|argument>",
       completionCandidates = PartArgument.class,
       description =
-          "A part, such as 3d; a challenge, such as 3; or 'all', which goes on after a part has"
-              + " failed. Named parts are tested as they are now. Default: the parts that have not passed yet or have changed, up to the first that fails. With --go, --cargo or"
-              + " --bin, the arguments after -- go to the node.")
+          "A part, such as 3d; a challenge, such as 3; or 'all', which goes on after a"
+              + " part has failed. Default: the parts that have not passed yet or have changed,"
+              + " up to the first that fails. With --go, --cargo or --bin, the arguments after"
+              + " -- go to the node.")
   List<String> positionals = new ArrayList<>();
 
   @Mixin ProgramOptions programOptions;

@@ -30,7 +30,6 @@ final class ConfigOptions {
       paramLabel = "<name=value>",
       mapFallbackValue = "",
       scope = ScopeType.INHERIT,
-      description =
-          "Set a configuration property. The value overrides all files and environment variables.")
+      description = "Set a configuration property.")
   @Nullable Map<String, String> properties;
 }

@@ -47,9 +47,7 @@ final class MaelstromCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "<flag>",
-      description =
-          "Flags after -- are passed to maelstrom test, where they override the flags of"
-              + " the official test.")
+      description = "Flags after -- go to maelstrom test, and override those of the official test.")
   List<String> extraFlags = new ArrayList<>();
 
   @Option(

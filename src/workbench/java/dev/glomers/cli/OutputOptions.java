@@ -24,9 +24,7 @@ final class OutputOptions {
   @Option(
       names = "--history",
       paramLabel = "<file>",
-      description =
-          "Write the clients' history in Jepsen's EDN format, for Elle, Knossos and"
-              + " Jepsen's checkers.")
+      description = "Write the clients' history in Jepsen's EDN format.")
   @Nullable Path history;
 
   @Option(

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** What the commands share about the positional argument that names a part. */
 final class PartArgument implements Iterable<String> {
   /** The help for an argument that may also select all parts. */
-  static final String PART_OR_ALL =
-      "A part, such as 3d or 3d-broadcast (see glomers parts), or 'all' to run every part in turn.";
+  static final String PART_OR_ALL = "A part, such as 3d, or 'all' to run every part in turn.";
 
   /** Returns the argument, or throws a {@link UserError} that lists the parts if it is missing. */
   static String require(@Nullable String argument) {

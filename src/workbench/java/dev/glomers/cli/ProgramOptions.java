@@ -27,7 +27,8 @@ final class ProgramOptions {
       names = "--cargo",
       paramLabel = "<directory>",
       description =
-          "Build and run this Cargo project. The simulator needs the Rust target wasm32-wasip1-threads and Node.js 24 for it.")
+          "Build and run this Cargo project. The simulator needs the Rust target"
+              + " wasm32-wasip1-threads and Node.js for it.")
   @Nullable Path cargoProject;
 
   @Option(

@@ -51,8 +51,8 @@ final class SimulateCommand implements Callable<Integer> {
       paramLabel = "<part|all>",
       completionCandidates = PartArgument.class,
       description =
-          "A part, such as 3d or 3d-broadcast (see glomers parts); a challenge, such as 3, whose"
-              + " parts run until one fails; or 'all' to run every part in turn.")
+          "A part, such as 3d; a challenge, such as 3, whose parts run until one fails;"
+              + " or 'all' to run every part in turn.")
   @Nullable String part;
 
   @Parameters(
@@ -70,16 +70,11 @@ final class SimulateCommand implements Callable<Integer> {
   @Mixin OutputOptions output;
 
   @InGroup(OptionGroup.OUTPUT)
-  @Option(
-      names = "--log-stderr",
-      description = "Print the nodes' log of one seed on stderr, with the time of each line.")
+  @Option(names = "--log-stderr", description = "Print the nodes' log of one seed on stderr.")
   boolean logStderr;
 
   @InGroup(OptionGroup.FAILURE)
-  @Option(
-      names = "--replay",
-      paramLabel = "<file>",
-      description = "Rerun a saved failure. The file supplies the part, the seed and the options.")
+  @Option(names = "--replay", paramLabel = "<file>", description = "Rerun a saved failure.")
   @Nullable Path replayFile;
 
   @InGroup(OptionGroup.FAILURE)
@@ -95,9 +90,8 @@ final class SimulateCommand implements Callable<Integer> {
       paramLabel = "<time>",
       converter = TimeConverter.class,
       description =
-          "How long to search for a version of the gravest invalid run that fails in the same"
-              + " way with fewer faults, operations and nodes. With 0s, nothing is shrunk or"
-              + " saved. Default: 60s.")
+          "How long to search for a smaller run that fails in the same way. With 0s,"
+              + " nothing is shrunk or saved. Default: 60s.")
   Duration shrinkBudget = SimulateSession.DEFAULT_SHRINK_BUDGET;
 
   @Override

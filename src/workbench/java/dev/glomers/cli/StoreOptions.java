@@ -15,8 +15,8 @@ final class StoreOptions {
       paramLabel = "<directory>",
       defaultValue = "store",
       description =
-          "Where to keep the results, history, node logs and report of every run, in"
-              + " Maelstrom's layout. Default: ${DEFAULT-VALUE}.")
+          "Where to keep the files of every run, in Maelstrom's layout. Default:"
+              + " ${DEFAULT-VALUE}.")
   Path directory;
 
   @Option(names = "--no-store", description = "Store nothing, even if --store is given.")

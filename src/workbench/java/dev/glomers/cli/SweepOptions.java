@@ -31,8 +31,8 @@ final class SweepOptions {
       names = "--seeds",
       paramLabel = "<n>",
       description =
-          "How many seeds to run, counting all shards. Seeds run in parallel. Default: 1,"
-              + " or unlimited with --budget or --until-marked.")
+          "How many seeds to run, counting all shards. Default: 1, or unlimited with"
+              + " --budget or --until-marked.")
   @Nullable Long seedCount;
 
   @Option(
@@ -59,32 +59,27 @@ final class SweepOptions {
       paramLabel = "<i/n>",
       completionCandidates = ShardCompletions.class,
       description =
-          "Split a sweep among n machines: machine i (0 to n-1) runs every n-th seed. Only"
-              + " the value 'auto' reads i and n from the environment, which may be an AWS Batch"
-              + " or Slurm array job, a parallel GitLab job, or an indexed Kubernetes job whose"
-              + " manifest sets JOB_COMPLETIONS.")
+          "Split a sweep among n machines: machine i (0 to n-1) runs every n-th seed. The"
+              + " value 'auto' reads i and n from the environment of a batch job.")
   @Nullable String shard;
 
   @Option(
       names = "--swarm",
       description =
-          "Let each seed also pick the number of nodes and clients, the rate, the latencies"
-              + " and a subset of the faults: those of --nemesis, or else those that the part"
-              + " claims to tolerate.")
+          "Let each seed also pick the number of nodes and clients, the rate, the"
+              + " latencies and a subset of the faults.")
   boolean swarm;
 
   @Option(
       names = "--until-marked",
       description =
-          "Run seeds until every coverage point has been reached. A coverage point is a"
-              + " rare state that the nodes' code declares worth testing.")
+          "Run seeds until they have reached every coverage point, a rare state that the"
+              + " nodes' code declares.")
   boolean untilCovered;
 
   @Option(
       names = "--reconcile",
-      description =
-          "Check that the nodes are deterministic: run each seed twice more, and fail if the runs"
-              + " differ.")
+      description = "Run each seed twice more, and fail if the runs differ.")
   boolean checkDeterminism;
 
   /** Validates the options, and returns the plan that they describe. */

@@ -74,9 +74,7 @@ final class TestCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "<n>",
-      description =
-          "The seed that generates the operations and faults. The timing of real processes"
-              + " still varies from run to run. Default: a random seed.")
+      description = "The seed that generates the operations and faults. Default: a random seed.")
   @Nullable Long seed;
 
   @InGroup(OptionGroup.RUN)
@@ -84,8 +82,8 @@ final class TestCommand implements Callable<Integer> {
       names = "--do",
       paramLabel = "<action>",
       description =
-          "Intervene as in glomers watch, but at a time in seconds after the clients have begun."
-              + " The commands that --watch offers repeat your clicks with this option.")
+          "Intervene as in glomers watch, but at a time in seconds after the clients have"
+              + " begun.")
   List<String> interventions = List.of();
 
   @InGroup(OptionGroup.RUN)
@@ -97,9 +95,7 @@ final class TestCommand implements Callable<Integer> {
   boolean runToEnd;
 
   @InGroup(OptionGroup.OUTPUT)
-  @Option(
-      names = "--log-stderr",
-      description = "Print the nodes' stderr, with the node's name before each line.")
+  @Option(names = "--log-stderr", description = "Print the nodes' stderr.")
   boolean logStderr;
 
   @InGroup(OptionGroup.OUTPUT)
@@ -115,11 +111,7 @@ final class TestCommand implements Callable<Integer> {
   boolean logNetRecv;
 
   @InGroup(OptionGroup.VISUALIZER)
-  @Option(
-      names = "--watch",
-      description =
-          "Show the run live in the visualizer, where you can click to kill nodes and"
-              + " partition links. Its URL is printed and stays available until Ctrl-C.")
+  @Option(names = "--watch", description = "Show the run live in the visualizer.")
   boolean watch;
 
   @InGroup(OptionGroup.RUN)

@@ -51,9 +51,7 @@ final class WatchCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "<part|url>",
       completionCandidates = PartArgument.class,
-      description =
-          "A part, such as 3d or 3d-broadcast (see glomers parts), or a URL from the"
-              + " visualizer, to reopen that run.")
+      description = "A part, such as 3d, or a URL from the visualizer, to reopen that run.")
   @Nullable String partOrUrl;
 
   @Option(

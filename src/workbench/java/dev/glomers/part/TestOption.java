@@ -159,8 +159,7 @@ public record TestOption<T>(
           STRING_LIST,
           List.of(),
           "The kinds of faults to inject instead of the official test's:"
-              + " ${COMPLETION-CANDIDATES}. Maelstrom 0.2.4 has only partition; its development"
-              + " version adds kill and pause.");
+              + " ${COMPLETION-CANDIDATES}.");
 
   public static final TestOption<Double> NEMESIS_INTERVAL =
       declare(
@@ -264,8 +263,8 @@ public record TestOption<T>(
           "",
           text -> !text.equalsIgnoreCase("false"),
           null,
-          "Open a new client after every operation with an unknown outcome, even in the workloads"
-              + " in which Maelstrom keeps the client. Saved failures before format 5 need this.");
+          "Open a new client after every operation with an unknown outcome, even in the"
+              + " workloads in which Maelstrom keeps the client.");
 
   public static final TestOption<Integer> JITTER =
       declare(
@@ -274,8 +273,7 @@ public record TestOption<T>(
           INTEGER,
           null,
           between(0, MAX_JITTER_MILLIS),
-          "The longest time for which every message waits before it enters the network."
-              + " The messages of each node, client and service keep their order.");
+          "The longest time for which every message waits before it enters the network.");
 
   public static final TestOption<Integer> STALLS =
       declare(
@@ -284,9 +282,8 @@ public record TestOption<T>(
           INTEGER,
           null,
           between(0, MAX_JITTER_MILLIS),
-          "The longest time for which a node, client or service stalls now and then, as on a busy"
-              + " machine. Its messages wait meanwhile. Each of them is stalled for at most a fifth"
-              + " of the time, and only until the time limit.");
+          "The longest time for which a node, client or service stalls now and then, as"
+              + " on a busy machine.");
 
   public static final TestOption<Integer> STARTUP =
       declare(
@@ -295,8 +292,8 @@ public record TestOption<T>(
           INTEGER,
           null,
           between(0, MAX_STARTUP_MILLIS),
-          "The longest time that launching the nodes and sending them init and topology adds to"
-              + " the start, as under Maelstrom. The official limits still apply with this option.");
+          "The longest time that launching the nodes and sending them init and topology"
+              + " adds to the start, as under Maelstrom.");
 
   public static final TestOption<List<String>> FAULTS =
       declare(
@@ -305,8 +302,8 @@ public record TestOption<T>(
           STRING_LIST,
           null,
           "Inject only these of the faults that the seed generates, or 'none'. A fault is"
-              + " given by its kind and index: 'kill 0' is the first kill. Requires --operations."
-              + " Shrinking a failure sets both options.");
+              + " given by its kind and index: 'kill 0' is the first kill. Requires"
+              + " --operations.");
 
   public static final TestOption<List<Integer>> OPERATIONS =
       declare(
