@@ -64,8 +64,9 @@ import java.util.concurrent.CompletionStage;
  * <h2>Cost</h2>
  *
  * <p>A star of n nodes normally sends at most 2(n - 1) messages in each interval, however many
- * values the clients broadcast, and an idle star sends none. A longer interval therefore trades
- * latency for messages; {@code src/docs/results.md} has the measurements.
+ * values the clients broadcast. A longer interval therefore trades latency for messages; {@code
+ * src/docs/results.md} has the measurements. Even an idle star sends sync requests after a node has
+ * started, and may probe a node that it cannot reach.
  */
 @Singleton
 @Named("broadcast")

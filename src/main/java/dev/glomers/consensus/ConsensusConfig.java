@@ -10,9 +10,10 @@ import java.time.Duration;
 public interface ConsensusConfig {
   /**
    * The batching interval: how long the leader collects entries for a follower before it sends
-   * them, unless all clients are already waiting for replies. An interval costs at most two
-   * messages for each follower. Most operations take less than one interval, and few take more than
-   * two. Zero turns batching off.
+   * them, unless all clients are already waiting for replies. Zero turns batching off.
+   *
+   * <p>An interval costs at most two messages for each follower. Most operations take less than one
+   * interval, and few take more than two.
    */
   @WithDefault("200ms")
   Duration interval();
@@ -20,17 +21,19 @@ public interface ConsensusConfig {
   /**
    * A shorter batching interval, for clients that have short timeouts. It replaces {@link
    * #interval} wherever an operation may take more than two intervals: with more than three nodes,
-   * or when a round trip takes more than a third of the regular interval. If it is set below the
-   * regular interval, batching also stops altogether while a round trip takes longer than the
-   * regular interval.
+   * or when a round trip takes more than a third of the regular interval.
+   *
+   * <p>If this interval is below the regular interval, batching also stops altogether while a round
+   * trip takes longer than the regular interval.
    */
   @WithDefault("${glomers.consensus.interval}")
   Duration shortInterval();
 
   /**
    * The total size of commands, in bytes, that a node must have applied since its last snapshot
-   * before it takes another snapshot. If twice the size of the last snapshot is more, that size
-   * applies instead.
+   * before it takes another snapshot.
+   *
+   * <p>If twice the size of the last snapshot is more, that size applies instead.
    */
   @WithDefault("16384")
   long snapshotBytes();

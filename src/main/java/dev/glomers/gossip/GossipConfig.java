@@ -22,7 +22,9 @@ public interface GossipConfig extends SchedulingConfig {
 
   /**
    * How long a new item waits so that later items can share its write to {@code seq-kv} or {@code
-   * lin-kv}. The other durabilities ignore this property.
+   * lin-kv}.
+   *
+   * <p>The other durabilities ignore this property.
    */
   @WithDefault("0s")
   Duration storeDelay();
@@ -34,13 +36,15 @@ public interface GossipConfig extends SchedulingConfig {
   /** The pattern in which nodes exchange batches of items. */
   enum Topology {
     /**
-     * Every node sends directly to every other node. With n nodes, an interval costs up to n(n - 1)
-     * messages.
+     * Every node sends directly to every other node.
+     *
+     * <p>With n nodes, an interval costs up to n(n - 1) messages.
      */
     MESH,
     /**
-     * The first responsive node, the hub, relays items between all other nodes, the leaves. With n
-     * nodes, an interval costs about 2(n - 1) messages.
+     * The first responsive node, the hub, relays items between all other nodes, the leaves.
+     *
+     * <p>With n nodes, an interval costs about 2(n - 1) messages.
      */
     STAR
   }
@@ -68,9 +72,10 @@ public interface GossipConfig extends SchedulingConfig {
     REPLICATED,
     /**
      * The node replies once the item is {@link #STORED} and every responsive peer that the node
-     * sends to holds it. Those peers are all other nodes in a mesh, the hub for a leaf, and all
-     * leaves for the hub. A peer whose disk or store accepts nothing is not responsive. A node that
-     * can reach no peer still replies.
+     * sends to holds it. A node that can reach no peer still replies.
+     *
+     * <p>A mesh node sends to all other nodes, a leaf to the hub, and the hub to all leaves. A peer
+     * whose disk or store accepts nothing is not responsive.
      */
     REACHABLE,
     /**

@@ -12,15 +12,18 @@ import java.util.Optional;
 public interface NodeConfig extends NeverDeferred {
   /**
    * The solution that a node runs, such as {@code broadcast}: the value of the {@code @Named}
-   * annotation on its class. The default is a placeholder for commands that run no node.
+   * annotation on its class.
+   *
+   * <p>The default is a placeholder for commands that run no node.
    */
   @WithDefault("none")
   String challenge();
 
   /**
    * Which solution of a part to run: {@code tuned} for the part's own {@code glomers.challenge},
-   * {@code textbook} for its {@code glomers.part.textbook}, or the name of any challenge. The
-   * option {@code --solution} sets this property.
+   * {@code textbook} for its {@code glomers.part.textbook}, or the name of any challenge.
+   *
+   * <p>The option {@code --solution} sets this property.
    */
   @WithDefault("tuned")
   String solution();
@@ -33,17 +36,20 @@ public interface NodeConfig extends NeverDeferred {
   Durability durability();
 
   /**
-   * How long a node keeps working on pending requests and delayed writes after stdin has ended. The
-   * node then exits, and logs any unfinished work.
+   * How long a node keeps working on pending requests and delayed writes after stdin has ended.
+   *
+   * <p>The node then exits, and logs any unfinished work.
    */
   @WithDefault("1s")
   Duration drainTimeout();
 
   /**
-   * The directory for the nodes' journals, which is created if necessary. A new test deletes only
-   * the journals of the durability {@code temporary} there. If this property is not set, the nodes
-   * share a temporary directory, in which a restarted node finds its journals but every new test
-   * starts without any. Simulated nodes write no files.
+   * The directory for the nodes' journals, which is created if necessary. The default is a
+   * temporary directory.
+   *
+   * <p>If this property is set, a new test deletes only the journals of the durability {@code
+   * temporary}. Otherwise a restarted node finds its journals, but every new test starts without
+   * any. Simulated nodes write no files.
    */
   Optional<String> dataDir();
 }

@@ -29,10 +29,12 @@ public interface PartConfig extends NeverDeferred {
   Optional<String> textbook();
 
   /**
-   * The faults that the part's tuned solution tolerates. {@code glomers simulate --swarm} injects a
-   * random subset of these faults in each run, even if {@code --solution} selects another solution.
-   * The default also has {@code kill}, but only for Glomers' own tuned solutions, with the
-   * durability and the acknowledgement level that they ship with.
+   * The faults that the part's tuned solution tolerates. For Glomers' own tuned solutions, the
+   * default also has {@code kill}.
+   *
+   * <p>{@code glomers simulate --swarm} injects a random subset of these faults in each run, even
+   * if {@code --solution} selects another solution. The default has {@code kill} only with the
+   * durability and the acknowledgement level that a solution ships with.
    */
   @WithDefault(
       "partition,one-way,loss,duplication,reordering,latency,clock,pause,slow-services,service-loss,"
@@ -41,8 +43,10 @@ public interface PartConfig extends NeverDeferred {
 
   /**
    * The consistency models that the solution guarantees although the official test requires only a
-   * weaker model. The simulator checks these models in addition to the official one, unless {@code
-   * --solution} selects another solution.
+   * weaker model.
+   *
+   * <p>The simulator checks these models in addition to the official one, unless {@code --solution}
+   * selects another solution.
    */
   Optional<List<String>> keeps();
 
@@ -62,8 +66,9 @@ public interface PartConfig extends NeverDeferred {
   interface Check {
     /**
      * The faults under which the part's statement requires correctness, although its official test
-     * has none. {@code glomers check} repeats the official test with these faults and without the
-     * limits.
+     * has none.
+     *
+     * <p>{@code glomers check} repeats the official test with these faults and without the limits.
      */
     Optional<List<String>> requiredFaults();
 

@@ -16,8 +16,9 @@ public enum Durability {
 
   /**
    * The node persists its own clients' writes in Maelstrom's sequentially consistent key-value
-   * store, {@code seq-kv}. After a crash, it reads the writes of all nodes from there. Gossip
-   * supports this value, but Raft does not.
+   * store, {@code seq-kv}. After a crash, it reads the writes of all nodes from there.
+   *
+   * <p>Gossip supports this value, but Raft does not.
    */
   SEQ_KV,
 

@@ -31,8 +31,9 @@ final class JavadocMarkdown {
   private JavadocMarkdown() {}
 
   /**
-   * Parses the source file that declares a type, and returns the comment of each documented method
-   * and constant in that file as one line of Markdown, keyed by the member's name.
+   * Parses the source file that declares a type, and returns the first paragraph of the comment of
+   * each documented method and constant in that file as one line of Markdown, keyed by the member's
+   * name. Later paragraphs hold details for the readers of the code.
    */
   static Map<String, String> readComments(Class<?> type) throws IOException {
     String file = type.getNestHost().getName().replace('.', '/') + ".java";
@@ -53,6 +54,7 @@ final class JavadocMarkdown {
 
   private static String toMarkdown(List<? extends DocTree> trees) {
     return trees.stream()
+        .takeWhile(tree -> !tree.toString().equals("<p>"))
         .map(JavadocMarkdown::toMarkdown)
         .collect(joining())
         .replaceAll("\\s+", " ")

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Generates the manual's lists of properties and of their enum values from the {@link
- * ConfigMapping} interfaces and their Javadoc. Each interface and each enum needs a section on the
- * page that bears its simple name.
+ * ConfigMapping} interfaces and the first paragraphs of their Javadoc. Each interface and each enum
+ * needs a section on the page that bears its simple name.
  */
 class PropertiesReferenceTest {
   private static final String PAGE = "reference/properties.md";

@@ -11,10 +11,12 @@ public interface KafkaConfig {
   int maxPollEntries();
 
   /**
-   * The number of offsets that a node reserves in lin-kv at a time, from 1 to 2^52. A node reserves
-   * none if it has no peers, or if a key-value store holds each entry before the reply. Each send
-   * that has to wait for lin-kv adds a block. A restart skips the reserved offsets, which normally
-   * are at most two blocks. With blocks of millions, Maelstrom then rejects the run.
+   * The number of offsets that a node reserves in lin-kv at a time, from 1 to 2^52. A restart skips
+   * the reserved offsets, so with blocks of millions, Maelstrom rejects the run.
+   *
+   * <p>A node reserves no offsets if it has no peers, or if a key-value store holds each entry
+   * before the reply. Each send that has to wait for lin-kv adds a block. The reserved offsets
+   * normally are at most two blocks.
    */
   @WithDefault("512")
   long offsetBlock();

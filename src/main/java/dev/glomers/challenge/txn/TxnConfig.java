@@ -10,7 +10,9 @@ public interface TxnConfig {
   /**
    * The maximum time for which a node that has just started delays transactions while it catches up
    * with its peers. It should be longer than a few round trips, and shorter than the clients'
-   * timeout. A node that persists its writes before it acknowledges them does not wait, unless its
+   * timeout.
+   *
+   * <p>A node that persists its writes before it acknowledges them does not wait, unless its
    * journal is empty.
    */
   @WithDefault("2s")
