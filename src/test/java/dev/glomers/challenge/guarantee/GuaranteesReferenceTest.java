@@ -20,41 +20,24 @@ class GuaranteesReferenceTest {
   void manualShowsTheTableThatTheScenariosCheck() throws IOException {
     String header =
         """
-        | Durability | Level | At the reply, the item is | One node crashes | All nodes crash \
+        | Durability | Level | One node crashes | All nodes crash \
         | One journal is lost | One node never returns |
-        | --- | --- | --- | --- | --- | --- | --- |
+        | --- | --- | --- | --- | --- | --- |
         """;
     String rows = Guarantee.TABLE.stream().map(GuaranteesReferenceTest::row).collect(joining());
     new GeneratedSection("solutions.md", "guarantees").assertIsUpToDate(header + rows);
   }
 
   private static String row(Guarantee guarantee) {
-    return "| %s | %s | %s | %s |\n"
+    return "| %s | %s | %s |\n"
         .formatted(
             values(guarantee.durabilities()),
             values(guarantee.levels()),
-            location(guarantee),
             COLUMNS.stream().map(failure -> survival(guarantee, failure)).collect(joining(" | ")));
   }
 
   private static String values(List<? extends Enum<?>> constants) {
     return constants.stream().map(Settings::spell).collect(joining("`, `", "`", "`"));
-  }
-
-  private static String location(Guarantee guarantee) {
-    String nodes =
-        switch (guarantee.copies()) {
-          case ONE -> "one node";
-          case TWO -> "two nodes";
-          case NEIGHBORS -> "the node and its responsive neighbors";
-          case ALL -> "all nodes";
-        };
-    return switch (guarantee.persistence()) {
-      case NONE -> "at " + nodes;
-      case JOURNAL -> "in the journal of " + nodes;
-      case STORE_LATER -> "at " + nodes + ", which stores it later";
-      case STORE -> "in the store, and at " + nodes;
-    };
   }
 
   private static String survival(Guarantee guarantee, Failure failure) {
