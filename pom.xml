@@ -305,6 +305,11 @@
                 </copy>
                 <!-- glomers init quarkus copies these files into a new project -->
                 <copy file="target/${project.build.finalName}.jar" tofile="target/quarkus-app/library/glomers.jar"/>
+                <zip destfile="target/quarkus-app/library/glomers-sources.jar">
+                  <fileset dir="target/sources/src/main/java"/>
+                  <!-- A user commits this jar, so of the workbench it has only the API for tests -->
+                  <fileset dir="target/sources/src/workbench/java" includes="**/part/* **/simulation/* **/testing/* **/Anomaly.java **/CannotSimulateException.java"/>
+                </zip>
                 <copy file="pom.xml" tofile="target/quarkus-app/library/glomers.pom"/>
                 <copy file="src/build/pom.xml" tofile="target/quarkus-app/library/glomers-parent.pom"/>
                 <delete file="target/${project.build.finalName}.tar.gz"/>

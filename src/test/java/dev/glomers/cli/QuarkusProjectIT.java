@@ -18,6 +18,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +101,26 @@ class QuarkusProjectIT {
     } finally {
       watch.destroyForcibly();
     }
+  }
+
+  @Test
+  void libraryComesWithTheSourcesOfItsApi() throws IOException {
+    String version = libraryVersion();
+    String jar = ".mvn/repository/dev/glomers/glomers/%s/glomers-%s-sources.jar";
+
+    try (var sources =
+        new ZipFile(starter.root().resolve(jar.formatted(version, version)).toFile())) {
+      assertThat(sources.stream().map(ZipEntry::getName))
+          .contains(
+              "dev/glomers/gossip/Gossip.java",
+              "dev/glomers/part/Parts.java",
+              "dev/glomers/simulation/TestCluster.java",
+              "dev/glomers/testing/Replay.java");
+    }
+  }
+
+  private String libraryVersion() throws IOException {
+    return Files.readString(starter.project().pom()).replaceFirst("(?s).*?<version>(.*?)<.*", "$1");
   }
 
   @Test
@@ -304,8 +326,8 @@ class QuarkusProjectIT {
   @Tag("long")
   void upgradeReplacesTheLibraryAndNothingElse() throws Exception {
     String pom = Files.readString(starter.project().pom());
-    String version = pom.replaceFirst("(?s).*?<version>(.*?)<.*", "$1");
-    Files.writeString(starter.project().pom(), pom.replace(version, "1.0-1b6999d-00000000"));
+    Files.writeString(
+        starter.project().pom(), pom.replace(libraryVersion(), "1.0-1b6999d-00000000"));
     assertThat(run(1, "glomers check 1")).contains("glomers init quarkus --upgrade");
 
     run(0, "glomers init quarkus --upgrade");

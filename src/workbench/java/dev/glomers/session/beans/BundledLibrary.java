@@ -21,22 +21,24 @@ import java.util.HexFormat;
  * the library is in no public repository.
  *
  * <p>Maven keeps each version that it has seen, and never looks at it again. The version therefore
- * includes a hash of the library, as in {@code 1.0-5f86509-9c1b20e4}.
+ * includes a hash of the library and its sources, as in {@code 1.0-5f86509-9c1b20e4}.
  */
 public final class BundledLibrary {
   public static final String REPOSITORY = ".mvn/repository";
   private static final int HASH_LENGTH = 8;
 
   private final byte[] jar;
+  private final byte[] sources;
   private final String pom;
   private final String parentPom;
   private final String version;
 
   private BundledLibrary(Path directory) throws IOException {
     jar = Files.readAllBytes(directory.resolve("glomers.jar"));
+    sources = Files.readAllBytes(directory.resolve("glomers-sources.jar"));
     pom = Files.readString(directory.resolve("glomers.pom"));
     parentPom = Files.readString(directory.resolve("glomers-parent.pom"));
-    String hash = Sha256.of(Sha256.of(jar) + pom + parentPom);
+    String hash = Sha256.of(Sha256.of(jar) + Sha256.of(sources) + pom + parentPom);
     version = versionPrefix() + hash.substring(0, HASH_LENGTH);
   }
 
@@ -82,6 +84,7 @@ public final class BundledLibrary {
     Path repository = project.root().resolve(REPOSITORY);
     Directories.deleteTree(repository.resolve("dev/glomers"));
     write(repository, "glomers", ".jar", jar);
+    write(repository, "glomers", "-sources.jar", sources);
     write(repository, "glomers", ".pom", withOwnVersion(pom));
     write(repository, "glomers-parent", ".pom", withOwnVersion(parentPom));
     // Git must keep the jar, which many projects ignore, and must not invalidate the checksums.
