@@ -3,19 +3,20 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.manual.ManualPage;
+import dev.glomers.support.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds one Maven project from all files that the manual lists, and runs the commands of the pages
- * that list them. Its POM is the one of an earlier manual, which takes Glomers from the local
- * repository.
+ * Adds all files that the manual lists to a Quarkus starter, builds it, and runs the commands of
+ * the pages that list them.
  */
 @Tag("long")
 class OwnProjectIT {
@@ -55,32 +56,29 @@ class OwnProjectIT {
   @TempDir Path project;
   @TempDir Path repository;
 
+  @BeforeEach
+  void initStarter() throws Exception {
+    new Shell(project, Map.of()).output(Shell.glomersCommand("init", "quarkus", "."));
+  }
+
   @Test
   void documentedProjectBuildsAndRunsInTheSimulatorAndAsProcesses() throws Exception {
-    install("src/build/pom.xml", "glomers-parent", ".pom");
-    install("pom.xml", "glomers", ".pom");
-    install("target/glomers-" + VERSION + ".jar", "glomers", ".jar");
+    // The manual's application.properties replaces the starter's, and with it the unsolved parts.
+    // The starter's own test needs one of those parts.
+    Directories.deleteTree(project.resolve("src/test"));
     List<ManualPage> pages = ManualPage.all().stream().filter(ManualPage::listsFiles).toList();
     ManualReader reader = new ManualReader(project);
     for (ManualPage page : pages) {
       reader.saveListedFiles(page);
     }
-    Files.copy(
-        Path.of("src/test/resources/released/1b6999d/separate-project.pom"),
-        project.resolve("pom.xml"));
     Files.writeString(project.resolve("src/main/java/org/example/Stuck.java"), STUCK_BEAN);
     Files.writeString(project.resolve("src/main/java/org/example/Tuned.java"), TUNED_BEAN);
 
-    new Shell(project, Shell.SHORT_LIVED_JVMS)
-        .output(
-            System.getProperty("build.maven"),
-            "--quiet",
-            "--offline",
-            // Write only to the temporary repository, and read dependencies from the real one.
-            "-Dmaven.repo.local=" + repository,
-            "-Dmaven.repo.local.tail=" + System.getProperty("build.repository"),
-            "package");
+    runMaven("package");
 
+    assertThat(project.resolve("target/surefire-reports/org.example.GossipSetTest.txt"))
+        .content()
+        .contains("Tests run: 1, Failures: 0, Errors: 0");
     assertThat(project.resolve("target/surefire-reports/org.example.RumorTest.txt"))
         .content()
         .contains("Tests run: 2, Failures: 0, Errors: 0");
@@ -89,7 +87,7 @@ class OwnProjectIT {
         .contains("Tests run: 1, Failures: 0, Errors: 0");
     Shell shell = new Shell(project, Map.of());
     assertThat(shell.output("target/glomers", "simulate", "all"))
-        .contains("8-sum", "rumor")
+        .contains("8-sum", "rumor", "gossip-set", "raft-counter")
         .doesNotContain("not checked");
     Shell.Result withoutProperty = shell.run("", "target/glomers", "hello");
     assertThat(withoutProperty.err()).contains("hello.name is not set").hasLineCount(1);
@@ -97,11 +95,42 @@ class OwnProjectIT {
     for (ManualPage page : pages) {
       reader.runCommands(page);
     }
-    assertThat(shell.output(Shell.glomersCommand("check")))
-        .contains("8-sum passed", "rumor passed");
     assertThat(shell.output(Shell.glomersCommand("simulate", "3a"))).contains("Glomers' own");
     assertEndsAtTheWait(shell);
     assertNodeQuotesAMalformedValue(shell);
+
+    // Two parts show that check finds a project's own parts, and each further one takes seconds.
+    Files.delete(project.resolve("config/application-gossip-set.properties"));
+    Files.delete(project.resolve("config/application-raft-counter.properties"));
+    assertThat(shell.output(Shell.glomersCommand("check")))
+        .contains("8-sum passed", "rumor passed");
+  }
+
+  @Test
+  void projectCanTakeTheLibraryFromTheLocalRepository() throws Exception {
+    install("src/build/pom.xml", "glomers-parent", ".pom");
+    install("pom.xml", "glomers", ".pom");
+    install("target/glomers-" + VERSION + ".jar", "glomers", ".jar");
+    Directories.deleteTree(project.resolve(".mvn/repository"));
+    Path pom = project.resolve("pom.xml");
+    Files.writeString(
+        pom, Files.readString(pom).replaceFirst("<version>[^<]*", "<version>" + VERSION));
+
+    runMaven("compile");
+
+    assertThat(project.resolve("target/classes/org/acme/EchoNode.class")).exists();
+  }
+
+  private void runMaven(String phase) throws Exception {
+    new Shell(project, Shell.SHORT_LIVED_JVMS)
+        .output(
+            System.getProperty("build.maven"),
+            "--quiet",
+            "--offline",
+            // Write only to the temporary repository, and read dependencies from the real one.
+            "-Dmaven.repo.local=" + repository,
+            "-Dmaven.repo.local.tail=" + System.getProperty("build.repository"),
+            phase);
   }
 
   private static void assertNodeQuotesAMalformedValue(Shell shell) throws Exception {
