@@ -17,6 +17,7 @@ import dev.glomers.simulation.world.Violation;
 import dev.glomers.workload.Runs;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,17 @@ class ExplainerTest {
     OfficialTest test = bug.test().but().nemesis(List.of()).timeLimit(1).build();
 
     assertThat(Explainer.explain(bug.simulation(test), 1, Figures.NONE)).isEmpty();
+  }
+
+  @Test
+  void limitOfNoMessagesIsExplainedEvenIfNoServerSentOne() {
+    Bug bug = BroadcastBug.GOSSIPS_ONCE;
+    OfficialTest test = bug.test().but().nodeCount(1).nemesis(List.of()).timeLimit(1).build();
+    Figures limits = new Figures(Map.of(Figures.Figure.MSGS_PER_OP, 0.0));
+
+    Explanation explanation = Explainer.explain(bug.simulation(test), 1, limits).orElseThrow();
+
+    assertThat(explanation.headline().kind()).isEqualTo(Explainer.LIMIT);
   }
 
   @Test

@@ -289,7 +289,7 @@ public final class Explainer {
             .filter(unused -> !hasTooManyMessages);
     Focus focus = new Focus(run, Gravity.MISSING_DATA, slowest.orElse(new Evidence.Text("")));
     List<Fact> facts =
-        hasTooManyMessages && run.transcript().isComplete()
+        hasTooManyMessages && run.transcript().isComplete() && !run.serverMessages().isEmpty()
             ? List.of(Facts.countMessagesByType(run))
             : List.of();
     StoreWork work = new StoreWork(focus, StoreCall.among(focus.serverMessages()));
