@@ -58,12 +58,10 @@ record ShrinkableFailure(
       progress.show(
           "shrinking for about %d s (--shrink 0s skips this)".formatted(budget.toSeconds()));
       TestRunner program = nodes.runner(this::endLikeThisRun, StderrFilter.NONE);
-      long startNanos = System.nanoTime();
       try (TestPool pool = new TestPool(new Interference(nodes, testCase.test()).exists())) {
-        Duration remaining = budget.minusNanos(System.nanoTime() - startNanos);
         confirmation =
             new ProcessShrinker(program, testCase.test(), explanation, pool)
-                .search(run.seed(), remaining);
+                .search(run.seed(), budget);
       }
     }
     List<Reproduction> reproductions = confirmation.failures();
