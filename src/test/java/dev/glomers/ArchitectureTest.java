@@ -182,9 +182,10 @@ public class ArchitectureTest {
           .resideInAPackage("picocli..");
 
   /**
-   * Five kinds of cycles are intended: a workload and its checker share message types, an operation prints itself with OperationText, Raft's roles
-   * hand over to each other, Json converts itself with the binding that reads and writes it, and
-   * the fast binding hands values to Jackson's mapper or to a sorter, which may hand parts back.
+   * Five kinds of cycles are intended: a workload and its checker share message types, an operation
+   * prints itself with OperationText, Raft's roles hand over to each other, Json converts itself
+   * with the binding that reads and writes it, and the fast binding hands values to Jackson's
+   * mapper or to a sorter, which may hand parts back.
    */
   @ArchTest
   static final ArchRule classesFormNoUnintendedDependencyCycles =

@@ -58,7 +58,10 @@ class ShrinkerTest {
     Set<String> remainingFaults = new TreeSet<>(plan.faults());
     remainingFaults.remove("partition 0");
     remainingFaults.remove("loss 1");
-    assertThat(faultStarts(simulation.only(new Plan(remainingFaults, plan.operations()))))
+    assertThat(
+            faultStarts(
+                simulation.testing(
+                    new Plan(remainingFaults, plan.operations()).applyTo(simulation.test()))))
         .hasSize(remainingFaults.size())
         .isSubsetOf(originalStarts);
   }

@@ -14,7 +14,8 @@ class AnomalyTest {
 
   @Test
   void anomalyWithTypedEvidenceEqualsAnAnomalyWithTheSameDescriptionAsText() {
-    Anomaly fromText = new Anomaly("not-a-message", EVIDENCE.description(), true);
+    Anomaly fromText =
+        new Anomaly("not-a-message", new Evidence.Text(EVIDENCE.description()), true);
     assertThat(ANOMALY).isEqualTo(fromText).hasSameHashCodeAs(fromText);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.explanation.Shrinker;
 import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.runtime.Challenge;
@@ -96,9 +97,17 @@ class SavedFailureTest {
         """
         {"part": "3c", "seed": 7, "options": {}, "anomaly": "lost: 9", "version": "0.9"}
         """;
-    assertThat(read(text).versionWarning(List.of(new Anomaly("lost", "9")))).isEmpty();
-    assertThat(read(text).versionWarning(List.of(new Anomaly("lost", "reworded", true)))).isEmpty();
-    assertThat(read(text).versionWarning(List.of(new Anomaly("lost-write", "9"))).orElseThrow())
+    assertThat(
+            read(text).versionWarning(List.of(new Anomaly("lost", new Evidence.Text("9"), false))))
+        .isEmpty();
+    assertThat(
+            read(text)
+                .versionWarning(List.of(new Anomaly("lost", new Evidence.Text("reworded"), true))))
+        .isEmpty();
+    assertThat(
+            read(text)
+                .versionWarning(List.of(new Anomaly("lost-write", new Evidence.Text("9"), false)))
+                .orElseThrow())
         .contains("version 0.9", BuildVersion.text(), "lost: 9");
     assertThat(read(text.replace("0.9", BuildVersion.text())).versionWarning(List.of())).isEmpty();
   }
@@ -113,8 +122,13 @@ class SavedFailureTest {
     SavedFailure saved = SavedFailure.of(TestCases.official("1-echo"), shrunk, Optional.empty());
 
     assertThat(shrunk.test().nodeCount()).isEqualTo(2);
-    assertThat(saved.recursIn(List.of(new Anomaly("wrong-echo", "again")))).isTrue();
-    assertThat(saved.recursIn(List.of(new Anomaly("malformed-reply", "another bug")))).isFalse();
+    assertThat(
+            saved.recursIn(List.of(new Anomaly("wrong-echo", new Evidence.Text("again"), false))))
+        .isTrue();
+    assertThat(
+            saved.recursIn(
+                List.of(new Anomaly("malformed-reply", new Evidence.Text("another bug"), false))))
+        .isFalse();
   }
 
   /** Always echoes wrongly. Without peers, it also gives its first reply the wrong type. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Echo;
 import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
@@ -50,7 +51,7 @@ class SweepVerdictTest {
     Sweep sweep = new Sweep(testCase, /* official= */ false);
 
     Run run = Simulation.of(test, collaborators -> new Echo()).run(1);
-    sweep.add(run.with(new Anomaly("wrong-echo", "planted")));
+    sweep.add(run.with(new Anomaly("wrong-echo", new Evidence.Text("planted"), false)));
 
     assertThat(sweep.toRow())
         .isEqualTo(new ResultRow(testCase, "invalid", false, Figures.NONE, ""));

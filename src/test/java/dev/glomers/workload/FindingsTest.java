@@ -36,7 +36,9 @@ class FindingsTest {
       findings.add(LOST, text("number " + i));
       findings.add(STALE, text("number " + i));
     }
-    assertThat(findings.anomalies()).hasSize(16).contains(new Anomaly("lost", "number 7"));
+    assertThat(findings.anomalies())
+        .hasSize(16)
+        .contains(new Anomaly("lost", new Evidence.Text("number 7"), false));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 10, "stale", 10));
   }
 
@@ -55,7 +57,9 @@ class FindingsTest {
       findings.add(LOST, true, text("missed"));
     }
     findings.add(LOST, false, text("found"));
-    assertThat(findings.anomalies()).hasSize(9).contains(new Anomaly("lost", "found"));
+    assertThat(findings.anomalies())
+        .hasSize(9)
+        .contains(new Anomaly("lost", new Evidence.Text("found"), false));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 11));
   }
 
@@ -67,7 +71,9 @@ class FindingsTest {
     stricter.add(STALE, text("second"));
     findings.mergeNewKinds(stricter);
     assertThat(findings.anomalies())
-        .containsExactly(new Anomaly("lost", "first"), new Anomaly("stale", "second", true));
+        .containsExactly(
+            new Anomaly("lost", new Evidence.Text("first"), false),
+            new Anomaly("stale", new Evidence.Text("second"), true));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 1, "stale", 1));
   }
 
@@ -80,9 +86,9 @@ class FindingsTest {
     }
     assertThat(readCommitted.anomalies())
         .containsExactly(
-            new Anomaly("G1a", "first"),
-            new Anomaly("internal", "first", true),
-            new Anomaly("diverged", "first", true));
+            new Anomaly("G1a", new Evidence.Text("first"), false),
+            new Anomaly("internal", new Evidence.Text("first"), true),
+            new Anomaly("diverged", new Evidence.Text("first"), true));
   }
 
   @Test

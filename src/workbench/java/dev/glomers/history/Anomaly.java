@@ -26,16 +26,6 @@ public record Anomaly(
     this(kind, evidence, beyondMaelstrom, Optional.empty());
   }
 
-  /** Creates an anomaly whose only evidence is a description, as in an anomaly read from JSON. */
-  public Anomaly(String kind, String words, boolean beyondMaelstrom) {
-    this(kind, new Evidence.Text(words), beyondMaelstrom);
-  }
-
-  /** Creates an anomaly that Maelstrom finds too, and whose only evidence is a description. */
-  public Anomaly(String kind, String words) {
-    this(kind, words, false);
-  }
-
   /** Returns a description for people. It may have several lines, and may change in a release. */
   public String words() {
     return evidence.description();
@@ -59,7 +49,7 @@ public record Anomaly(
 
   @JsonCreator
   public static Anomaly fromStored(Stored stored) {
-    return new Anomaly(stored.kind(), stored.words(), stored.beyondMaelstrom());
+    return new Anomaly(stored.kind(), new Evidence.Text(stored.words()), stored.beyondMaelstrom());
   }
 
   @Override

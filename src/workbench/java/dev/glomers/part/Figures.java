@@ -22,7 +22,6 @@ public record Figures(Map<Figure, Double> values) {
   /** The empty set: no measurements, or no bounds. */
   public static final Figures NONE = new Figures(Map.of());
 
-  private static final double NANOS_PER_MILLI = 1e6;
   private static final MathContext THREE_DIGITS = new MathContext(3);
 
   /** A quantity that is measured in a run. {@link #toString} returns its heading in tables. */

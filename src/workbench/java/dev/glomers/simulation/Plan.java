@@ -10,12 +10,12 @@ import java.util.TreeSet;
 
 /**
  * A selection of the faults and client operations that a seed generates. {@link Run#plan} lists
- * those that took place, and {@link Simulation#only} reruns the seed with a subset of them:
+ * those that took place, and {@link #applyTo} limits a test to a subset of them:
  *
  * <pre>{@code
  * Plan full = simulation.run(7).plan().orElseThrow();
  * Plan smaller = new Plan(List.of("kill 0"), full.operations().headSet(20));
- * Run run = simulation.only(smaller).run(7);
+ * Run run = simulation.testing(smaller.applyTo(simulation.test())).run(7);
  * }</pre>
  *
  * @param faults occurrences of faults, by name and number. For example, {@code kill 0} is the first

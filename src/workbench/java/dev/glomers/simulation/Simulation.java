@@ -15,7 +15,6 @@ import dev.glomers.workload.catalog.Workloads;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -144,11 +143,6 @@ public final class Simulation {
     return withOption(TestOption.VICTIMS, victims.toString());
   }
 
-  /** Returns a copy in which only the faults and operations that the plan lists take place. */
-  public Simulation only(Plan plan) {
-    return copyWith(plan.applyTo(test));
-  }
-
   /**
    * Returns a copy that records which coverage points the nodes reach. A coverage point is a named
    * condition that a node declares through {@link dev.glomers.runtime.Invariants#reaches}. Each run
@@ -267,11 +261,6 @@ public final class Simulation {
    */
   public Simulation testing(OfficialTest other) {
     return copyWith(other.after(test));
-  }
-
-  /** Returns the command-line options with which {@code glomers simulate} runs this test. */
-  public Map<String, String> options() {
-    return test.options();
   }
 
   /**

@@ -55,7 +55,7 @@ final class BrowserSupport {
 
   private static boolean isSupported(Kind kind, InjectionPoint point) {
     return switch (kind) {
-      case MESSAGE_BUS, SCHEDULER, STORAGE, SEQ_KV, LIN_KV, LWW_KV, TSO, CONFIG_MAPPING -> true;
+      case MESSAGE_BUS, SCHEDULER, STORAGE, SEQ_KV, LIN_KV, LWW_KV, CONFIG_MAPPING -> true;
       case CONFIG_PROPERTY ->
           (propertyType(point).isEnum() || PROPERTY_TYPES.contains(propertyType(point)))
               && !InjectedConfig.defaultValue(point).contains("${");

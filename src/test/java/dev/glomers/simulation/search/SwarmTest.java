@@ -18,7 +18,7 @@ class SwarmTest {
 
   @Test
   void sameSeedSelectsTheSameSettings() {
-    assertThat(swarm.of(7).options()).isEqualTo(swarm.of(7).options());
+    assertThat(swarm.of(7).test()).isEqualTo(swarm.of(7).test());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.glomers.workload.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
 import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
@@ -59,8 +60,9 @@ class AnomalyKindsTest {
   void wrongPollIsCertainOnlyIfItIsInMaelstromsHistory(String kind) {
     OfficialTest test = OfficialTest.of("kafka").build();
 
-    assertThat(isCertain(new Anomaly(kind, "committed", false), test)).isTrue();
-    assertThat(isCertain(new Anomaly(kind, "uncommitted", true), test)).isFalse();
+    assertThat(isCertain(new Anomaly(kind, new Evidence.Text("committed"), false), test)).isTrue();
+    assertThat(isCertain(new Anomaly(kind, new Evidence.Text("uncommitted"), true), test))
+        .isFalse();
   }
 
   private static boolean isCertain(Anomaly anomaly, OfficialTest test) {
@@ -94,13 +96,13 @@ class AnomalyKindsTest {
   void anomaliesAreRankedByGravityAndAnUnknownKindCountsAsWrongData() {
     List<Anomaly> gravestFirst =
         List.of(
-            new Anomaly("ended", ""),
+            new Anomaly("ended", new Evidence.Text(""), false),
             // Evidence without operations counts as a timeout.
-            new Anomaly("availability", ""),
-            new Anomaly("never-ok", ""),
-            new Anomaly("a-kind-of-the-user", ""),
-            new Anomaly("lost", ""),
-            new Anomaly("phantom", "", /* beyondMaelstrom= */ true));
+            new Anomaly("availability", new Evidence.Text(""), false),
+            new Anomaly("never-ok", new Evidence.Text(""), false),
+            new Anomaly("a-kind-of-the-user", new Evidence.Text(""), false),
+            new Anomaly("lost", new Evidence.Text(""), false),
+            new Anomaly("phantom", new Evidence.Text(""), /* beyondMaelstrom= */ true));
     List<Anomaly> reversed = new ArrayList<>(gravestFirst);
     Collections.reverse(reversed);
 
@@ -117,7 +119,9 @@ class AnomalyKindsTest {
   })
   void workloadDecidesWhetherAStoredAnomalyIsAWeakness(
       String workload, String kind, boolean isWeakness) {
-    assertThat(AnomalyKinds.withBasis(workload, new Anomaly(kind, "")).isWeakness())
+    assertThat(
+            AnomalyKinds.withBasis(workload, new Anomaly(kind, new Evidence.Text(""), false))
+                .isWeakness())
         .isEqualTo(isWeakness);
     assertThat(AnomalyKinds.failuresOf(workload).test(kind)).isNotEqualTo(isWeakness);
   }

@@ -50,7 +50,7 @@ class RwRegisterWorkloadTest {
     OfficialTest official = part.tests().get(0).but().timeLimit(1).build();
     Simulation builtIn = Simulation.of(part, official);
     assertThat(Runs.figure(builtIn.run(1), "causally-checked")).isPositive();
-    assertThat(builtIn.options()).containsEntry("--consistency-models", "read-uncommitted");
+    assertThat(builtIn.test().options()).containsEntry("--consistency-models", "read-uncommitted");
     NodeFactory otherNodes = Replica::new;
     Run otherRun = Simulation.of(official, otherNodes).run(1);
     assertThat(Runs.figure(otherRun, "causally-checked")).isZero();

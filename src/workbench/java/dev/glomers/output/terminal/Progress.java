@@ -36,11 +36,6 @@ public final class Progress implements AutoCloseable {
     public static Position of(String text, long completedSteps, long allSteps) {
       return new Position(text, OptionalDouble.of(Math.min(1, (double) completedSteps / allSteps)));
     }
-
-    /** Returns this position with the name of its activity in front. */
-    public Position after(String activity) {
-      return new Position(activity + ", " + text, fraction);
-    }
   }
 
   /** The tasks that have been {@linkplain #start started} and not closed, oldest first. */
