@@ -120,8 +120,16 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Launch({"simulate", "3c", "--safety", "--nemesis", "partition, loss", "--json"})
-  void deprecatedSafetyOptionAndSpacesInTheFaultListAreAccepted(LaunchResult result) {
+  @Launch(
+      value = {"simulate", "3c", "--safety"},
+      exitCode = 2)
+  void safetyIsNoOption(LaunchResult result) {
+    assertThat(result.getErrorOutput()).contains("--safety");
+  }
+
+  @Test
+  @Launch({"simulate", "3c", "--heal", "none", "--nemesis", "partition, loss", "--json"})
+  void spacesInTheFaultListAreAccepted(LaunchResult result) {
     assertThat(result.getOutput()).contains("--heal none", "partition: started", "loss: started");
   }
 

@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
@@ -23,10 +22,6 @@ import picocli.CommandLine.Spec;
 final class TestOptions implements IModelTransformer {
   @Spec(Spec.Target.MIXEE)
   CommandSpec command;
-
-  /** A deprecated alias of {@code --heal none}. */
-  @Option(names = "--safety", hidden = true)
-  boolean safety;
 
   @Override
   public CommandSpec transform(CommandSpec mixin) {
@@ -60,9 +55,6 @@ final class TestOptions implements IModelTransformer {
 
   /** Adds the options that the user has given to a test. */
   void addTo(TestSpec.Builder test) {
-    if (safety) {
-      test.option(TestOption.HEAL, "none");
-    }
     for (OptionSpec matched : command.commandLine().getParseResult().matchedOptionsSet()) {
       if (matched.userObject() instanceof TestOption<?> option) {
         test.option(option, String.join(",", matched.originalStringValues()));

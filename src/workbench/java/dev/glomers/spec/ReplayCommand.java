@@ -149,7 +149,7 @@ public final class ReplayCommand {
         case "--do" -> interventions.add(takeValue(word, rest));
         case "--seed" -> spec.seed(parseSeed(takeValue(word, rest)));
         case SOLUTION -> spec.properties(Map.of(Solution.PROPERTY, takeValue(word, rest)));
-        case "--safety" -> spec.option(TestOption.HEAL, "none"); // A deprecated alias.
+        case "--safety" -> spec.option(TestOption.HEAL, "none"); // Only stored files have it.
         default -> parseSetting(word, rest, spec);
       }
     }
