@@ -6,7 +6,6 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,23 +73,11 @@ public final class ErrorReport {
       if (cause instanceof IOException) {
         return Optional.of(cause.toString());
       }
-      if (cause instanceof UserFacing
-          || cause instanceof ConfigurationException
-          || isSettingRejectedByUserCode(cause)) {
+      if (cause instanceof UserFacing || cause instanceof ConfigurationException) {
         return Optional.ofNullable(cause.getMessage());
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns whether a message begins with the name of a property, variable or option. Users'
-   * challenges and commands reject a setting in this way, because {@link UserFacing} is no part of
-   * the released API. This project's own code must not rely on the wording of a message.
-   */
-  private static boolean isSettingRejectedByUserCode(Throwable failure) {
-    String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
-    return Stream.of("glomers.", "glomers_", "--").anyMatch(message::startsWith);
   }
 
   private static String rewordAll(Stream<String> problems) {

@@ -34,6 +34,7 @@ class ErrorReportTest {
         List.of(
             new UserError(message),
             new InvalidSettingException(message),
+            new ConfigurationException(message),
             new StorageException(message))) {
       assertThat(ErrorReport.userMessage(new IllegalStateException("wrapper", mistake)))
           .contains(message);
@@ -41,15 +42,9 @@ class ErrorReportTest {
   }
 
   @Test
-  void userCodeRejectsASettingByNamingItFirst() {
-    for (String message : List.of("glomers.size: odd", "GLOMERS_SIZE: odd", "--size: odd")) {
-      assertThat(ErrorReport.userMessage(new IllegalArgumentException(message))).contains(message);
-    }
-  }
-
-  @Test
   void anyOtherExceptionIsABug() {
-    assertThat(ErrorReport.userMessage(new IllegalArgumentException("bad glomers.size"))).isEmpty();
+    assertThat(ErrorReport.userMessage(new IllegalArgumentException("glomers.size: odd")))
+        .isEmpty();
     assertThat(ErrorReport.userMessage(new IllegalStateException())).isEmpty();
   }
 
