@@ -90,7 +90,7 @@ class StoreServerTest {
         .satisfiesExactly(
             row ->
                 assertThat(row)
-                    .contains(">3c-broadcast<small>limit: n0 lost &lt;b>7&lt;/b> &amp; more")
+                    .contains(">3c-broadcast<small>limit: n0 lost &lt;b&gt;7&lt;/b&gt; &amp; more")
                     .contains("\u2026</small>", "/files/" + RUN + "/messages.svg"),
             row -> assertThat(row).contains(">kafka<").doesNotContain("<small>"));
   }
@@ -115,7 +115,7 @@ class StoreServerTest {
   void namesStayTextInPagesAndTheirLinksWork() throws IOException {
     store("<i>/20260314T091502.318Z/<b>\"a +%.log", "content");
     String link = "/files/%3Ci%3E/20260314T091502.318Z/%3Cb%3E%22a%20%2B%25.log";
-    assertThat(get("/")).contains("&lt;i>").doesNotContain("<i>");
+    assertThat(get("/")).contains("&lt;i&gt;").doesNotContain("<i>");
     assertThat(get("/files/%3Ci%3E/20260314T091502.318Z/"))
         .contains("href=\"" + link + "\"")
         .doesNotContain("<i>", "<b>");

@@ -1,11 +1,11 @@
 package dev.glomers.output.diagram;
 
-/** Makes whatever a node wrote safe to show as text in an XML document. */
-final class XmlText {
+/** Makes whatever a node wrote safe to show as text in an XML or HTML document. */
+public final class XmlText {
   private XmlText() {}
 
-  /** Escapes any text for the content of an XML element. */
-  static String escape(String text) {
+  /** Escapes any text for the content of an element. */
+  public static String escape(String text) {
     return printable(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 

@@ -2,6 +2,7 @@ package dev.glomers.output.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.output.diagram.XmlText;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
@@ -145,7 +146,7 @@ public final class VisualizerHtml {
             name -> readResource("modules/" + name));
     return readResource("page.html")
         .replace("{policy}", "'sha256-" + sha256Base64(script) + "'" + policyAddition)
-        .replace("{title}", title.replace("&", "&amp;").replace("<", "&lt;"))
+        .replace("{title}", XmlText.escape(title))
         .replace("{style}", readResource("page.css") + readResource("pictures.css"))
         .replace("{script}", script)
         .replace("{given}", Json.of(scriptData).toString().replace("<", "\\u003c"));

@@ -1,5 +1,6 @@
 package dev.glomers.output.store;
 
+import static dev.glomers.output.diagram.XmlText.escape;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -140,10 +141,5 @@ final class StorePages {
         </html>
         """
         .formatted(escape(title), STYLE, escape(title), body);
-  }
-
-  /** Escapes text for the content of an element. */
-  private static String escape(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;");
   }
 }
