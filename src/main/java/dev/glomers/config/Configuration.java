@@ -2,7 +2,7 @@ package dev.glomers.config;
 
 import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.config.required.RequiredProperties;
-import dev.glomers.config.source.LegacyProperties;
+import dev.glomers.config.source.ChallengeDefaults;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings.ConfigClass;
@@ -58,10 +58,10 @@ public final class Configuration {
     return RequiredProperties.omitIncompleteMappings(builder, this::buildUnvalidated);
   }
 
-  /** Adds the sources, the interceptors and the translation of deprecated names to a builder. */
+  /** Adds the sources, the interceptors and the challenges' own defaults to a builder. */
   public SmallRyeConfigBuilder addSourcesTo(SmallRyeConfigBuilder builder) {
     builder.withInterceptors(interceptor, new MissingUnitInterceptor());
-    return LegacyProperties.addTo(builder).withSources(sources);
+    return builder.withSources(new ChallengeDefaults()).withSources(sources);
   }
 
   private SmallRyeConfig buildUnvalidated() {

@@ -64,13 +64,12 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
    * or they refer to a variable.
    */
   public Map<String, String> overridesOf(String profile) {
-    int minOrdinal = Ordinals.ofTranslation(Ordinals.WORKING_DIRECTORY);
     List<String> additionalProfiles = new ArrayList<>(config.getProfiles());
     additionalProfiles.removeAll(List.of(profile, LaunchMode.PROD_PROFILE));
     Map<String, String> overrides = new TreeMap<>();
     for (ConfigValue value : declaredSettings()) {
       String concealed = conceal(value);
-      if (value.getConfigSourceOrdinal() >= minOrdinal
+      if (value.getConfigSourceOrdinal() >= Ordinals.WORKING_DIRECTORY
           || !concealed.equals(value.getValue())
           || additionalProfiles.stream().anyMatch(additional -> comesFrom(additional, value))) {
         // A property such as API_KEY must not refer to itself. In lower case, the reference finds

@@ -40,23 +40,16 @@ final class PartProfiles {
 
   /** Returns whether a profile's own file or keys make it a part. */
   private boolean isPartByItself(String profile) {
-    List<ConfigSource> ownFiles = files.readProfiles(List.of(profile));
-    if (OF_LAUNCH_MODES.contains(profile)) {
-      // Earlier releases allowed a part to have one of these names. Such a part has a test.
-      return anySets(ownFiles, PartConfig.WORKLOAD);
-    }
-    return anySetsChallengeOrWorkload(ownFiles)
-        || profiles.hasKey(profile, Solution.CHALLENGE_PROPERTY)
-        || profiles.hasKey(profile, PartConfig.WORKLOAD);
+    return !OF_LAUNCH_MODES.contains(profile)
+        && (anySetsChallengeOrWorkload(files.readProfiles(List.of(profile)))
+            || profiles.hasKey(profile, Solution.CHALLENGE_PROPERTY)
+            || profiles.hasKey(profile, PartConfig.WORKLOAD));
   }
 
   private static boolean anySetsChallengeOrWorkload(List<ConfigSource> sources) {
-    return anySets(sources, Solution.CHALLENGE_PROPERTY) || anySets(sources, PartConfig.WORKLOAD);
-  }
-
-  private static boolean anySets(List<ConfigSource> sources, String property) {
     for (ConfigSource source : sources) {
-      if (source.getValue(property) != null) {
+      if (source.getValue(Solution.CHALLENGE_PROPERTY) != null
+          || source.getValue(PartConfig.WORKLOAD) != null) {
         return true;
       }
     }
@@ -87,9 +80,8 @@ final class PartProfiles {
   /** Adds the profiles that a selection implies: all parents, and that of the launch mode. */
   List<String> activatedBy(List<String> selected) {
     List<String> active = new ArrayList<>(profiles.commonParents());
-    String ofLaunchMode = LaunchMode.current().getDefaultProfile();
-    if (Collections.disjoint(selected, OF_LAUNCH_MODES) && !isPartByItself(ofLaunchMode)) {
-      active.add(ofLaunchMode);
+    if (Collections.disjoint(selected, OF_LAUNCH_MODES)) {
+      active.add(LaunchMode.current().getDefaultProfile());
     }
     active.addAll(selected);
     return profiles.withAncestors(active);

@@ -49,7 +49,7 @@ public final class PartProperties {
 
   private PartProperties() {}
 
-  /** Returns the names of all properties that a part can set, except the deprecated ones. */
+  /** Returns the names of all properties that a part can set. */
   public static Set<String> names() {
     Set<String> names = new LinkedHashSet<>();
     for (String option : TEST_OPTIONS) {

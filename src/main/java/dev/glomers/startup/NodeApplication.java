@@ -2,8 +2,6 @@ package dev.glomers.startup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.config.source.FileNames;
-import dev.glomers.node.NodeConfig;
 import dev.glomers.node.StdioNode;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.index.StartMode;
@@ -17,18 +15,14 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Runs this process as one node of a cluster until its input ends. */
 @Dependent
 public class NodeApplication implements QuarkusApplication {
   private final StdioNode node;
-  private final NodeConfig config;
 
-  NodeApplication(StdioNode node, NodeConfig config) {
+  NodeApplication(StdioNode node) {
     this.node = node;
-    this.config = config;
   }
 
   /** Escapes control characters on stderr, where the node's log quotes the received messages. */
@@ -54,7 +48,6 @@ public class NodeApplication implements QuarkusApplication {
       boolean isTest = LaunchMode.current() == LaunchMode.TEST;
       StdioNode.startReading(isTest ? InputStream.nullInputStream() : System.in, System.out);
     }
-    config.dataDir().ifPresent(NodeApplication::warnOfMisplacedJournals);
     warnIfInOtherProject();
     node.run();
     return ExitStatus.OK.code();
@@ -72,22 +65,6 @@ public class NodeApplication implements QuarkusApplication {
         && !root.equals(Installation.find().project())
         && !StartMode.current().hasProject()) {
       Notice.print("this node runs Glomers' own solution, and not the project in " + root);
-    }
-  }
-
-  /** Earlier releases expanded {@code user.dir} to the directory of the launchers. */
-  private static void warnOfMisplacedJournals(String dataDirectory) {
-    String launchers = Installation.find().launchers().toString();
-    String former =
-        dataDirectory.replaceFirst(
-            Pattern.quote(Path.of("").toAbsolutePath().toString()),
-            Matcher.quoteReplacement(launchers));
-    if (!Path.of(former).normalize().equals(Path.of(dataDirectory).normalize())
-        && FileNames.list(Path.of(former)).stream().anyMatch(name -> name.endsWith(".journal"))) {
-      Notice.print(
-          ("this node does not read the journals that an earlier release left in %s;"
-                  + " to keep their data, stop the nodes and move the journals to %s")
-              .formatted(former, dataDirectory));
     }
   }
 }

@@ -136,7 +136,7 @@ class ConfigurationIT extends LauncherFixture {
   @Test
   @Tag("long")
   void misspelledEnvironmentVariableIsRejectedWithASuggestion() throws Exception {
-    String name = "GLOMERS_KAFKA_REPLICATED_ACK";
+    String name = "GLOMERS_KAFKA_MAX_POLL_ENTRIE";
     for (String[] command : new String[][] {{node("5c-kafka").toString()}, glomers("parts")}) {
       Result result = run(Map.of(name, "all"), "", command);
       assertThat(result.err())
@@ -234,19 +234,15 @@ class ConfigurationIT extends LauncherFixture {
 
   @Test
   @Tag("long")
-  void userDirIsTheWorkingDirectoryAndAJournalAtItsFormerPlaceIsReported() throws Exception {
+  void userDirIsTheWorkingDirectory() throws Exception {
     Path launchers = copyBuild("copy").resolve("nodes");
-    Path former = Files.createDirectory(launchers.resolve("data"));
-    Files.createFile(former.resolve("n0.journal"));
-    Result result =
-        run(
-            Map.of(),
-            INIT,
-            launchers.resolve("lin-kv").toString(),
-            "-Dglomers.durability=disk",
-            "-Dglomers.data-dir=${user.dir}/data");
+    run(
+        Map.of(),
+        INIT,
+        launchers.resolve("lin-kv").toString(),
+        "-Dglomers.durability=disk",
+        "-Dglomers.data-dir=${user.dir}/data");
     assertThat(workDirectory.resolve("data/n0.journal")).exists();
-    assertThat(result.err()).contains(former.toRealPath().toString());
   }
 
   private Path writeConfig(String fileName, String text) throws IOException {

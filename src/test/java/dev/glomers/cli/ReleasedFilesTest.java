@@ -40,8 +40,7 @@ import us.bpsm.edn.parser.Parsers;
 /**
  * Checks that files written by earlier releases can still be read and keep their meaning. The tests
  * compare exit statuses, seeds, kinds of anomalies, field names and JSON values. Sentences and
- * tables are free to change. {@code ReleasedJournalsTest} opens the journals, and {@code
- * LegacyPropertiesTest} the profiles.
+ * tables are free to change. {@code ReleasedJournalsTest} opens the journals.
  */
 @Isolated("replaces stdout")
 class ReleasedFilesTest extends WatchServerFixture {

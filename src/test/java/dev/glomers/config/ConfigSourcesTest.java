@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.text.Secrets;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
@@ -13,10 +15,14 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which files and profiles configure a part, in a project that each test writes. */
 @Isolated("changes the launch mode and the system property user.dir")
@@ -147,13 +154,46 @@ class ConfigSourcesTest {
     assertThat(parts().names()).containsExactly("7-mine", "8-keys", "9-file");
   }
 
-  @Test
-  void placeholderInASharedFileNeverHidesThePartsChallenge() throws IOException {
-    write("classes/application.properties", "%8-keys.glomers.challenge=echo");
-    write("project/config/application.properties", "glomers.challenge=none");
-    write("work/config/application.properties", "glomers.challenge=none");
-    assertThat(parts().get("7").challenge()).isEqualTo("broadcast");
-    assertThat(parts().get("8").challenge()).isEqualTo("echo");
+  @ParameterizedTest
+  @CsvSource({
+    "counter, glomers.part.workload=g-counter,  seq-kv stored 1s",
+    "counter, glomers.part.workload=pn-counter, temporary received 0s",
+    "counter, glomers.part.workload=g-counter glomers.durability=disk, disk received 0s",
+    "txn,     glomers.durability=disk,          disk received 200ms",
+    "txn,     glomers.gossip.interval=5ms,      temporary received 5ms"
+  })
+  void counterAndTxnHaveTheirOwnDefaults(String challenge, String settings, String expected)
+      throws IOException {
+    write(
+        "project/config/application-7-mine.properties",
+        "glomers.challenge=" + challenge + "\n" + settings.replace(' ', '\n'));
+    assertThat(
+            List.of(
+                valueOf("glomers.gossip.durability"),
+                valueOf("glomers.gossip.acknowledge"),
+                valueOf("glomers.gossip.interval")))
+        .containsExactly(expected.split(" "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "broadcast.interval",
+        "counter.acknowledge",
+        "kafka.log",
+        "kafka.lin-kv.linger",
+        "kafka.replicated.acks",
+        "txn.flush-interval",
+        "service-timeout"
+      })
+  void removedPropertyIsRejectedInAFileAndAsAVariable(String name) throws IOException {
+    write("project/config/application-7-mine.properties", "glomers." + name + "=1s");
+    assertThatThrownBy(() -> valueOf(GUARD)).hasMessageContaining(name + " in ");
+
+    String variable = Secrets.toVariableName("glomers." + name);
+    write("project/.env", variable + "=1s");
+    assertThatThrownBy(() -> parts().files().checkVariablesAndOptions(Set.of()))
+        .hasMessageStartingWith(variable + ": no such property");
   }
 
   @Test
@@ -181,12 +221,9 @@ class ConfigSourcesTest {
   }
 
   @Test
-  void partNamedProdDoesNotChangeOtherParts() throws IOException {
-    write(
-        "project/config/application-prod.properties",
-        "glomers.part.workload=echo\n" + GUARD + "=1ms");
-    assertThat(parts().names()).containsExactly("7-mine", "prod");
-    assertThat(valueOf(GUARD)).isEqualTo("20ms");
+  void profileOfALaunchModeIsNoPart() throws IOException {
+    write("project/config/application-prod.properties", "glomers.part.workload=echo");
+    assertThat(parts().names()).containsExactly("7-mine");
   }
 
   @Test
@@ -212,6 +249,32 @@ class ConfigSourcesTest {
   @Test
   void envFileFromWindowsIsRead() throws IOException {
     Files.writeString(root.resolve("project/.env"), "\ufeffGLOMERS_GOSSIP_GUARD=1ms\r\n");
+    assertThat(valueOf(GUARD)).isEqualTo("1ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "project/config/application.properties,        UTF-16LE,   my.size=1",
+    "project/config/application-7-mine.properties, UTF-16BE,   my.size=1",
+    "classes/application.properties,               UTF-16LE,   my.size=1",
+    "project/.env,                                 UTF-16LE,   MY_SIZE=1",
+    "project/config/application.properties,        ISO-8859-1, my.name=café",
+    "project/config/application.properties,        ISO-8859-1, my.café=1",
+    "work/.env,                                    ISO-8859-1, GLOMERS_DATA_DIR=café"
+  })
+  void lineInAnotherEncodingIsRejected(String file, Charset charset, String line)
+      throws IOException {
+    write(file, "# A first line\n");
+    Files.writeString(root.resolve(file), line + "\r\n", charset, StandardOpenOption.APPEND);
+    assertThatThrownBy(() -> valueOf(GUARD))
+        .isInstanceOf(UserError.class)
+        .hasMessageContainingAll(file.replaceAll(".*/", ""), "save the file as UTF-8");
+  }
+
+  @Test
+  void commentsInLatin1AreHarmlessInAnEnvFile() throws IOException {
+    String text = "# café\nOTHER=1 # café\nGLOMERS_GOSSIP_GUARD=1ms # café\n";
+    Files.writeString(root.resolve("project/.env"), text, StandardCharsets.ISO_8859_1);
     assertThat(valueOf(GUARD)).isEqualTo("1ms");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.workload.evidence.SourceLine;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,5 +49,12 @@ class SourceFilesTest {
     assertThat(read(source, 2)).isEmpty();
     assertThat(read("org/example/Missing.java", 1)).isEmpty();
     assertThat(read(write("notes.txt", "private\n"), 1)).isEmpty();
+  }
+
+  @Test
+  void sourceInUtf16IsQuoted() throws IOException {
+    Path file = Path.of(write("main.go", ""));
+    Files.writeString(file, "first\r\nsecond\r\n", StandardCharsets.UTF_16);
+    assertThat(SourceFiles.read(new SourceLine(file.toString(), 2))).contains("second");
   }
 }

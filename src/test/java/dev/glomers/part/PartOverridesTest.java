@@ -31,9 +31,7 @@ class PartOverridesTest {
         "3d | glomers.challenge=${other} other=echo",
         "3d | glomers.part.node-count=3 glomers.part.again.nemesis[0]=kill",
         "3c | glomers.part.nemesis= glomers.part.limit.msgs-per-op=2",
-        "3d | %3d-broadcast.glomers.gossip.guard=1ms %other.glomers.gossip.interval=1s",
-        "3d | glomers.broadcast.interval=0s",
-        "5c | glomers.kafka.log=lin-kv glomers.gossip.interval=9ms"
+        "3d | %3d-broadcast.glomers.gossip.guard=1ms %other.glomers.gossip.interval=1s"
       })
   void overrideGivesTheSamePartAsTheOption(String name, String settings) {
     Map<String, String> properties =

@@ -107,14 +107,7 @@ class PartTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, true",
-    "UTF-16LE, true",
-    "UTF-16BE, true",
-    "UTF-16LE, false",
-    "UTF-16BE, false",
-    "ISO-8859-1, false"
-  })
+  @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "ISO-8859-1, false"})
   void partFileIsReadInCommonEncodingsWithCrlfAndTrailingWhitespace(
       Charset charset, boolean hasByteOrderMark) throws IOException {
     String text =

@@ -2,9 +2,9 @@ package dev.glomers.explanation;
 
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.workload.evidence.SourceLine;
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,8 +16,6 @@ import java.util.stream.Stream;
  * paths, so only files with the extension of Go, Rust or Java source are read.
  */
 public final class SourceFiles {
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   private SourceFiles() {}
 
   /** Returns the text of a line, or empty if its file is not on this machine. */
@@ -32,11 +30,7 @@ public final class SourceFiles {
       if (file.isEmpty() || line.number() < 1) {
         return Optional.empty();
       }
-      String text = new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8);
-      return text.lines()
-          .skip(line.number() - 1L)
-          .findFirst()
-          .map(found -> found.replace(BYTE_ORDER_MARK, ""));
+      return TextFiles.read(file.get()).lines().skip(line.number() - 1L).findFirst();
     } catch (IOException | UncheckedIOException | InvalidPathException notAtHand) {
       return Optional.empty();
     }

@@ -1,14 +1,14 @@
 package dev.glomers.config.source;
 
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Secrets;
 import dev.glomers.support.text.TextFiles;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -19,18 +19,24 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * One configuration file, read in any encoding that {@link TextFiles} detects.
+ * One configuration file, which {@link TextFiles} decodes. Text in the wrong encoding causes a
+ * {@link UserError}, unless it is a comment.
  *
  * @param name the name by which messages refer to the file
  * @param text the content, in the syntax of a properties file
  */
 public record ConfigFile(String name, String text) {
+  /** The replacement character, which stands for malformed bytes. */
+  private static final String UNDECODABLE = "\ufffd";
+
   /** Reads a properties file or a {@code .env} file from the file system. */
   public static ConfigFile read(Path file) {
-    try (Reader reader = TextFiles.open(file)) {
-      String text = readAll(reader);
+    try {
+      String text = TextFiles.read(file);
       return new ConfigFile(
           file.toString(), file.endsWith(FileNames.ENV) ? removeShellSyntax(text) : text);
+    } catch (CharConversionException e) {
+      throw new UserError(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -38,15 +44,12 @@ public record ConfigFile(String name, String text) {
 
   /** Reads a properties file from the class path, where it has the given name. */
   static ConfigFile read(URL resource, String name) throws IOException {
-    try (Reader reader = TextFiles.open(resource.openStream())) {
-      return new ConfigFile(name + " on the class path", readAll(reader));
+    String location = name + " on the class path";
+    try {
+      return new ConfigFile(location, TextFiles.read(resource, location));
+    } catch (CharConversionException e) {
+      throw new UserError(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static String readAll(Reader reader) throws IOException {
-    StringWriter text = new StringWriter();
-    reader.transferTo(text);
-    return text.toString();
   }
 
   /**
@@ -102,9 +105,15 @@ public record ConfigFile(String name, String text) {
     }
     Map<String, String> values = new HashMap<>();
     for (String key : properties.stringPropertyNames()) {
-      values.put(key, properties.getProperty(key).strip());
+      String value = properties.getProperty(key).strip();
+      // In a .env file, the value of another program's variable still has its comment.
+      int comment = isEnvFile() ? value.indexOf(" #") : -1;
+      if ((key + (comment < 0 ? value : value.substring(0, comment))).contains(UNDECODABLE)) {
+        throw new UserError(
+            "%s: the line of %s is not valid UTF-8; save the file as UTF-8".formatted(name, key));
+      }
+      values.put(key, value);
     }
-    LegacyProperties.removePlaceholder(values);
     return values;
   }
 }

@@ -7,15 +7,16 @@ import dev.glomers.support.text.Secrets;
 import dev.glomers.support.text.Spelling;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Finds the settings that are meant for one of our properties, but that SmallRye Config would
@@ -39,6 +40,15 @@ public final class Misspellings {
           "GLOMERS_DURABILITY",
           "GLOMERS_CHALLENGE");
 
+  /**
+   * Matches the variables of removed properties. They resemble no current property, and a node that
+   * ignored them could be less durable than its user believes.
+   */
+  private static final String REMOVED_VARIABLES =
+      "GLOMERS_(BROADCAST_(INTERVAL|GUARD|ACKNOWLEDGE|(ACK|CATCH_UP)_DELAY|REPLY_TIMEOUT)"
+          + "|(BROADCAST_RETRY|TXN_RETRY|TXN_FLUSH|COUNTER)_INTERVAL|COUNTER_ACKNOWLEDGE"
+          + "|KAFKA_(LOG|LIN_KV_.+|REPLICATED_.+)|SERVICE_TIMEOUT)";
+
   private final Supplier<Set<String>> properties;
 
   /**
@@ -58,31 +68,27 @@ public final class Misspellings {
    */
   List<String> checkVariables(Collection<String> variables) {
     List<String> warnings = new ArrayList<>();
-    for (String variable : variables) {
+    // The source of a .env file lists each variable a second time, as a property with dots.
+    Set<String> checked = new HashSet<>(COMMON_VARIABLES);
+    for (String variable : new TreeSet<>(variables)) {
       String name = toVariableName(variable);
-      // The source of a .env file lists each variable a second time, as a property with dots.
-      if (!name.startsWith("GLOMERS_")
-          || variable.contains(".")
-          || COMMON_VARIABLES.contains(name)) {
+      if (!name.startsWith("GLOMERS_") || !checked.add(name)) {
         continue;
       }
       // An index such as [0] is written _0_ in a variable, and is declared as [*].
       String declaredName = name.replaceAll("_\\d+_(?=_|$)", toVariableName("[*]"));
-      Optional<String> closest = Spelling.closestMatch(declaredName, knownVariables());
-      if (closest.isEmpty()) {
-        warnings.add(variable + " matches no property and is ignored");
-      } else if (!closest.get().equals(declaredName)) {
-        throw new InvalidSettingException(
-            variable + ": no such property; did you mean " + closest.get() + "?");
+      List<String> known = properties.get().stream().map(Secrets::toVariableName).toList();
+      if (known.contains(declaredName)) {
+        continue;
       }
+      Optional<String> closest = Spelling.closestMatch(declaredName, known);
+      if (closest.isPresent() || name.matches(REMOVED_VARIABLES)) {
+        String advice = closest.map(match -> "; did you mean " + match + "?").orElse("");
+        throw new InvalidSettingException(variable + ": no such property" + advice);
+      }
+      warnings.add(variable + " matches no property and is ignored");
     }
     return warnings;
-  }
-
-  private List<String> knownVariables() {
-    return Stream.concat(properties.get().stream(), LegacyProperties.names().stream())
-        .map(Secrets::toVariableName)
-        .toList();
   }
 
   /** Returns a warning for each key of a {@code -D} option whose very beginning is wrong. */
@@ -154,7 +160,7 @@ public final class Misspellings {
     String lastWord = key.substring(Math.max(key.lastIndexOf(' '), key.lastIndexOf(':')) + 1);
     String name = lastWord.toLowerCase(Locale.ROOT).replace('_', '.');
     int dot = name.indexOf('.');
-    if (dot < 0 || Spelling.closestMatch(name.substring(0, dot), List.of(PREFIX)).isEmpty()) {
+    if (dot < 0 || !resemblesPrefix(name.substring(0, dot))) {
       return Optional.empty();
     }
     Map<String, String> propertiesByVariable = new LinkedHashMap<>();
@@ -166,5 +172,14 @@ public final class Misspellings {
     String variable = toVariableName(PREFIX + name.substring(dot));
     return Spelling.closestMatch(variable, propertiesByVariable.keySet())
         .map(propertiesByVariable::get);
+  }
+
+  /**
+   * Two edits of {@link #PREFIX} leave one of its three pieces intact. Looking for a piece first
+   * spares a node's start the edit distance from the key of every line, such as {@code quarkus}.
+   */
+  private static boolean resemblesPrefix(String word) {
+    return (word.contains("gl") || word.contains("om") || word.contains("ers"))
+        && Spelling.closestMatch(word, List.of(PREFIX)).isPresent();
   }
 }

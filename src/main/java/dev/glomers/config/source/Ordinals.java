@@ -43,19 +43,11 @@ public final class Ordinals {
 
   /**
    * Returns the ordinal of a profile's file, which overrides the shared file beside it. Files are
-   * two ordinals apart, which leaves room for their {@linkplain #ofTranslation translations}.
+   * two ordinals apart, which leaves room for their {@link Tuning}.
    *
    * @param rank the position of the profile among the active profiles, starting at 1
    */
   static int ofProfile(int sharedFile, int rank) {
     return sharedFile + 2 * rank;
-  }
-
-  /**
-   * Returns the ordinal for the translations of a source's deprecated properties. If one source has
-   * both a deprecated and the current name, the current name wins.
-   */
-  public static int ofTranslation(int source) {
-    return source - 1;
   }
 }

@@ -9,9 +9,8 @@
  * from the files which profiles exist and which are requested. {@link
  * dev.glomers.config.source.Tuning} gives a part's file its values from the shared file.
  *
- * <p>Two classes handle the names that are no current property, and warn about them. {@link
- * dev.glomers.config.source.LegacyProperties} translates the names of earlier releases, and {@link
- * dev.glomers.config.source.Misspellings} reports the settings that would otherwise be ignored
- * silently.
+ * <p>{@link dev.glomers.config.source.ChallengeDefaults} supplies the defaults that depend on the
+ * challenge, and {@link dev.glomers.config.source.Misspellings} reports the settings that would
+ * otherwise be ignored silently.
  */
 package dev.glomers.config.source;

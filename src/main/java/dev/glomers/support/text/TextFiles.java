@@ -1,33 +1,32 @@
 package dev.glomers.support.text;
 
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
-import java.nio.charset.Charset;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.XmlStreamReader;
 
 /**
- * Opens text files that a user may have edited or redirected, and detects their encoding: UTF-8, or
- * UTF-16 as Windows PowerShell writes it, each with or without a byte-order mark. Malformed bytes,
- * such as those of a comment in Latin-1, become the Unicode replacement character.
+ * Reads the text files that a user may have edited or redirected. A byte-order mark or an XML
+ * declaration selects the encoding, and any other text is UTF-8. Malformed bytes, such as those of
+ * a comment in Latin-1, become the Unicode replacement character.
  *
- * <p>The returned readers throw an {@link IOException} when a line exceeds {@link #MAX_LINE_LENGTH}
- * characters, so that a file without line breaks cannot exhaust the memory.
+ * <p>All methods but {@link #decode} throw a {@link CharConversionException} at a NUL character,
+ * which reveals UTF-16 without a byte-order mark. They throw an {@link IOException} when a line
+ * exceeds {@link #MAX_LINE_LENGTH} characters, so that a file without line breaks cannot exhaust
+ * the memory.
  */
 public final class TextFiles {
   static final int MAX_LINE_LENGTH = 64 << 20;
-
-  // The byte-order marks, written with one Latin-1 character for each byte.
-  private static final String UTF_8_BOM = "\u00ef\u00bb\u00bf";
-  private static final String UTF_16LE_BOM = "\u00ff\u00fe";
-  private static final String UTF_16BE_BOM = "\u00fe\u00ff";
 
   private TextFiles() {}
 
@@ -38,6 +37,36 @@ public final class TextFiles {
    */
   public static Reader open(Path file) throws IOException {
     return open(new FileInputStream(file.toFile()), file.toString());
+  }
+
+  /** Opens a stream of text, such as standard input. Blocks until its first bytes have arrived. */
+  public static Reader open(InputStream bytes, String sourceName) throws IOException {
+    return new CheckedReader(decoderOf(bytes), sourceName);
+  }
+
+  /** Returns the text of a file. */
+  public static String read(Path file) throws IOException {
+    return readAndClose(open(file));
+  }
+
+  /** Returns the text of a resource. */
+  public static String read(URL resource, String sourceName) throws IOException {
+    return readAndClose(open(resource.openStream(), sourceName));
+  }
+
+  /** Decodes the content of a file that may be binary, or whose defects another tool reports. */
+  public static String decode(byte[] content) throws IOException {
+    return readAndClose(decoderOf(new ByteArrayInputStream(content)));
+  }
+
+  private static Reader decoderOf(InputStream bytes) throws IOException {
+    return XmlStreamReader.builder().setInputStream(bytes).get();
+  }
+
+  private static String readAndClose(Reader reader) throws IOException {
+    try (reader) {
+      return IOUtils.toString(reader);
+    }
   }
 
   /** Writes a file in UTF-8, so that another process reads either its old or its new text. */
@@ -51,44 +80,14 @@ public final class TextFiles {
     }
   }
 
-  /** Opens a stream of text, such as standard input. Blocks until its first bytes have arrived. */
-  public static Reader open(InputStream bytes) throws IOException {
-    return open(bytes, "the input");
-  }
-
-  private static Reader open(InputStream bytes, String sourceName) throws IOException {
-    PushbackInputStream in = new PushbackInputStream(bytes, UTF_8_BOM.length());
-    byte[] firstBytes = in.readNBytes(UTF_8_BOM.length());
-    String start = new String(firstBytes, StandardCharsets.ISO_8859_1);
-    // Java's UTF-16 decoder skips a byte-order mark, but its UTF-8 decoder does not.
-    if (!start.equals(UTF_8_BOM)) {
-      in.unread(firstBytes);
-    }
-    return new LineLimitedReader(new InputStreamReader(in, detectCharset(start)), sourceName);
-  }
-
-  /** Infers the encoding from the first bytes of a file, which are given as Latin-1 characters. */
-  private static Charset detectCharset(String start) {
-    if (start.startsWith(UTF_16LE_BOM) || start.startsWith(UTF_16BE_BOM)) {
-      return StandardCharsets.UTF_16;
-    }
-    // Every supported file format begins with an ASCII character. In UTF-16 one of that character's
-    // two bytes is zero, and the position of the zero reveals the byte order.
-    return switch (start.indexOf(0)) {
-      case 0 -> StandardCharsets.UTF_16BE;
-      case 1 -> StandardCharsets.UTF_16LE;
-      default -> StandardCharsets.UTF_8;
-    };
-  }
-
-  /** A reader that fails as soon as a line exceeds {@link #MAX_LINE_LENGTH} characters. */
-  private static final class LineLimitedReader extends Reader {
+  /** A reader that fails as soon as it meets a NUL character or an overlong line. */
+  private static final class CheckedReader extends Reader {
     private final Reader in;
     private final String sourceName;
     private long lineNumber = 1;
     private int lineLength;
 
-    LineLimitedReader(Reader in, String sourceName) {
+    CheckedReader(Reader in, String sourceName) {
       this.in = in;
       this.sourceName = sourceName;
     }
@@ -100,6 +99,10 @@ public final class TextFiles {
         if (buffer[i] == '\n') {
           lineNumber++;
           lineLength = 0;
+        } else if (buffer[i] == 0) {
+          throw new CharConversionException(
+              "%s: line %d has a NUL character, as UTF-16 does; save the file as UTF-8"
+                  .formatted(sourceName, lineNumber));
         } else if (++lineLength > MAX_LINE_LENGTH) {
           throw new IOException(
               "%s: line %d is longer than the limit of %d characters"

@@ -3,32 +3,13 @@ package dev.glomers.config.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.Released;
 import dev.glomers.part.PartProperties;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MisspellingsTest {
-  static List<Path> releasedProperties() {
-    return Released.samples("*/properties.txt");
-  }
-
-  @ParameterizedTest
-  @MethodSource("releasedProperties")
-  void everyPropertyOfAnEarlierReleaseIsAcceptedWithoutAWarning(Path file) throws IOException {
-    List<String> released = Files.readAllLines(file);
-    assertThat(Stream.concat(PartProperties.names().stream(), LegacyProperties.names().stream()))
-        .containsAll(released);
-    assertThat(warnings(released)).isEmpty();
-  }
-
   @Test
   void variableMaySetAnElementOfAList() {
     assertThat(warnings(List.of("GLOMERS_PART_NEMESIS_0_", "GLOMERS_PART_WITHSTANDS_10_")))
@@ -46,6 +27,12 @@ class MisspellingsTest {
   void misspelledVariableIsRejectedWithASuggestion(String name) {
     assertThatThrownBy(() -> warnings(List.of(name)))
         .hasMessage(name + ": no such property; did you mean GLOMERS_DURABILITY?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"glomers.durabilty", "glomers.kafka.log"})
+  void variableIsAlsoCheckedIfItsNameHasDots(String name) {
+    assertThatThrownBy(() -> warnings(List.of(name))).hasMessageStartingWith(name + ": no such");
   }
 
   @ParameterizedTest

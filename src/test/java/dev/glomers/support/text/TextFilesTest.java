@@ -3,14 +3,40 @@ package dev.glomers.support.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.glomers.support.files.FileSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFilesTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void byteOrderMarkSelectsTheEncodingOfATextOfAnyLength(Charset charset, @TempDir Path directory)
+      throws IOException {
+    for (int length = 0; length < 20; length++) {
+      String text = "é".repeat(length);
+      Path file = Files.writeString(directory.resolve("text"), "\ufeff" + text, charset);
+      assertThat(FileSnapshot.readStart(file)).isEqualTo(text);
+      assertThat(countCharacters(Files.readAllBytes(file))).isEqualTo(length);
+    }
+  }
+
+  @Test
+  void nulIsRejectedWithItsLineNumber() {
+    assertThatIOException()
+        .isThrownBy(() -> countCharacters(new byte[] {'a', '\n', 'b', 0}))
+        .withMessageContainingAll("line 2", "NUL", "UTF-8");
+  }
+
   @Test
   @Tag("long")
   void overlongLineIsRejectedWithItsLineNumberAndTheLimit() throws IOException {
@@ -29,6 +55,6 @@ class TextFilesTest {
   }
 
   private static long countCharacters(byte[] text) throws IOException {
-    return TextFiles.open(new ByteArrayInputStream(text)).transferTo(Writer.nullWriter());
+    return TextFiles.open(new ByteArrayInputStream(text), "text").transferTo(Writer.nullWriter());
   }
 }

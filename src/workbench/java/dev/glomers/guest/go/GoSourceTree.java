@@ -1,7 +1,7 @@
 package dev.glomers.guest.go;
 
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -90,9 +90,7 @@ public record GoSourceTree(Map<String, Path> directoriesByPrefix) {
   }
 
   private static String read(Path file) throws IOException {
-    return Files.isReadable(file)
-        ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-        : "";
+    return Files.isReadable(file) ? TextFiles.decode(Files.readAllBytes(file)) : "";
   }
 
   /** Returns the whole path of a file of the user's, and any other path unchanged. */

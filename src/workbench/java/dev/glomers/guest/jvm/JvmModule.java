@@ -2,9 +2,9 @@ package dev.glomers.guest.jvm;
 
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.TextFiles;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,9 +137,7 @@ record JvmModule(JvmTool tool, Path directory) {
     if (!Files.isRegularFile(pom)) {
       return false;
     }
-    String text =
-        new String(Files.readAllBytes(pom), StandardCharsets.UTF_8)
-            .replaceAll("(?s)<!--.*?-->", "");
+    String text = TextFiles.decode(Files.readAllBytes(pom)).replaceAll("(?s)<!--.*?-->", "");
     if (!MODULE_LIST.matcher(text).find()) {
       // Without a list, Maven 4 takes each subdirectory that has a POM for a subproject.
       return MAVEN_4_MODEL.matcher(text).find()

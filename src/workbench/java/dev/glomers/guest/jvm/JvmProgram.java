@@ -3,8 +3,8 @@ package dev.glomers.guest.jvm;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.ClassFiles;
 import dev.glomers.support.files.FileSnapshot;
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +21,7 @@ import org.objectweb.asm.tree.ClassNode;
 /** A Java or Kotlin file with a {@code main} method, in a Maven or Gradle project. */
 public final class JvmProgram {
   private static final Pattern SOURCE_NAME = Pattern.compile(".*[.](java|kt)");
-  private static final Pattern PACKAGE =
-      Pattern.compile("(?m)^[\\uFEFF\\h]*package\\s+([\\p{L}\\w.`]+)");
+  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\h*package\\s+([\\p{L}\\w.`]+)");
 
   /** Matches the first line of a source file that starts itself, for example through JBang. */
   private static final Pattern SHEBANG = Pattern.compile("#!|//+usr/bin/env");
@@ -43,7 +42,7 @@ public final class JvmProgram {
       return Optional.empty();
     }
     Path source = file.toRealPath();
-    String text = new String(Files.readAllBytes(source), StandardCharsets.UTF_8);
+    String text = TextFiles.decode(Files.readAllBytes(source));
     return SHEBANG.matcher(text).lookingAt()
         ? Optional.empty()
         : JvmModule.containing(source).map(module -> new JvmProgram(source, text, module));

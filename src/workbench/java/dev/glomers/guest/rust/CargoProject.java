@@ -13,6 +13,7 @@ import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Sha256;
 import dev.glomers.support.text.ShellWords;
+import dev.glomers.support.text.TextFiles;
 import dev.glomers.support.text.TextResources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,7 +162,7 @@ public final class CargoProject implements CompilableSource {
   }
 
   private void requireRecentTokio() throws IOException {
-    Matcher tokio = LOCKED_TOKIO.matcher(Files.readString(builtRoot.resolve("Cargo.lock")));
+    Matcher tokio = LOCKED_TOKIO.matcher(TextFiles.read(builtRoot.resolve("Cargo.lock")));
     if (tokio.find() && Integer.parseInt(tokio.group(2)) < OLDEST_TOKIO_MINOR) {
       throw new UserError(
           "the simulator needs tokio 1.%d or later, and Cargo.lock has %s: run %s"

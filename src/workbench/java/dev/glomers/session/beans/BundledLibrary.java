@@ -9,6 +9,7 @@ import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Sha256;
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,12 +76,15 @@ public final class BundledLibrary {
   /** Writes the library into a project, in place of any earlier one, and names it in the POM. */
   public void installIn(BeanProject project) throws IOException {
     String oldVersion = Pom.read(project.pom()).libraryVersion();
-    // Each character stands for one byte, so the file keeps whatever encoding it has.
-    String projectPom = Files.readString(project.pom(), ISO_8859_1);
     UserError.throwUnless(
-        projectPom.contains(REPOSITORY) && !oldVersion.isEmpty(),
+        TextFiles.read(project.pom()).contains(REPOSITORY) && !oldVersion.isEmpty(),
         "%s takes Glomers from the local Maven repository, so upgrade it with ./mvnw install in a clone of Glomers"
             .formatted(project.pom()));
+    // Each character stands for one byte, so the file keeps any encoding that extends ASCII.
+    String projectPom = Files.readString(project.pom(), ISO_8859_1);
+    UserError.throwUnless(
+        projectPom.contains(oldVersion),
+        "cannot edit %s in its encoding; save the file as UTF-8".formatted(project.pom()));
     Path repository = project.root().resolve(REPOSITORY);
     Directories.deleteTree(repository.resolve("dev/glomers"));
     write(repository, "glomers", ".jar", jar);

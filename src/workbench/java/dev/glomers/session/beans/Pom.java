@@ -1,9 +1,10 @@
 package dev.glomers.session.beans;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
+import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -64,7 +66,9 @@ final class Pom {
   /** Looks only at the text, so that a project is still recognized while its POM is malformed. */
   static boolean isOfBeanProject(Path file) {
     try {
-      String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
+      byte[] content = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+      // Undeclared UTF-16 has NUL characters between its letters, which read() then reports.
+      String text = TextFiles.decode(content).replace("\0", "");
       return OUR_PARENT.matcher(text).find() && !GLOMERS_ITSELF.matcher(text).find();
     } catch (IOException unreadable) {
       return false;
@@ -82,7 +86,10 @@ final class Pom {
       factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
       DocumentBuilder parser = factory.newDocumentBuilder();
       parser.setErrorHandler(new DefaultHandler()); // Without it, the parser prints each error.
-      return new Pom(parser.parse(file.toFile()).getDocumentElement());
+      InputSource text = new InputSource(new StringReader(TextFiles.read(file)));
+      return new Pom(parser.parse(text).getDocumentElement());
+    } catch (CharConversionException e) {
+      throw new UserError(String.valueOf(e.getMessage()));
     } catch (SAXParseException e) {
       throw new UserError("%s:%d: %s".formatted(NAME, e.getLineNumber(), e.getMessage()));
     } catch (SAXException | ParserConfigurationException e) {

@@ -55,7 +55,9 @@ public final class MergeSession {
   }
 
   private static Reader open(String file) throws IOException {
-    return file.equals("-") ? TextFiles.open(System.in) : TextFiles.open(Path.of(file));
+    return file.equals("-")
+        ? TextFiles.open(System.in, "the input")
+        : TextFiles.open(Path.of(file));
   }
 
   /** Adds the results in a file to the merged sweeps, and returns how many there were. */

@@ -42,7 +42,7 @@ final class GoPackages {
 
   /** Matches a file that has {@code //go:build ignore} after nothing but comments and spaces. */
   private static final String IGNORED_FILE =
-      "(?:[\\uFEFF\\s]|//(?!go:build).*|/\\*(?s:.*?)\\*/)*+//go:build\\h+ignore\\h*\\R(?s:.*)";
+      "(?:\\s|//(?!go:build).*|/\\*(?s:.*?)\\*/)*+//go:build\\h+ignore\\h*\\R(?s:.*)";
 
   private final Map<Path, List<Path>> filesByDirectory = new TreeMap<>();
   private final Map<String, Path> directoriesByModule = new HashMap<>();

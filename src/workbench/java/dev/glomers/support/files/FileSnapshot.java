@@ -2,9 +2,9 @@ package dev.glomers.support.files;
 
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Sha256;
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -107,7 +107,11 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
 
   /** Returns the first megabyte of a file, or an empty text if the file cannot be read. */
   public static String readStart(Path file) {
-    return new String(read(file, MAX_TEXT_BYTES), StandardCharsets.UTF_8);
+    try {
+      return TextFiles.decode(read(file, MAX_TEXT_BYTES));
+    } catch (IOException malformedXmlDeclaration) {
+      return "";
+    }
   }
 
   private static byte[] read(Path file, int maxBytes) {
