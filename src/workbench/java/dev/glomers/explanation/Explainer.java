@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  */
 public final class Explainer {
   /** The {@linkplain Headline#kind kind} of a valid run that exceeds a performance limit. */
-  public static final String LIMIT = "limit";
+  static final String LIMIT = "limit";
 
   private static final int MAX_LOG_LINES = 3;
   private static final int MAX_LOG_LINE_LENGTH = 200;

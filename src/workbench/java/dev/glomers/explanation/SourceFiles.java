@@ -1,8 +1,8 @@
 package dev.glomers.explanation;
 
 import dev.glomers.support.index.ApplicationClasses;
-import dev.glomers.workload.evidence.SourceLine;
 import dev.glomers.support.text.TextFiles;
+import dev.glomers.workload.evidence.SourceLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -332,7 +332,7 @@ public record TestOption<T>(
   }
 
   /** A parser of comma-separated values. The text {@code none} stands for the empty list. */
-  public record ListOf<T>(Function<String, T> elementParser) implements Function<String, List<T>> {
+  record ListOf<T>(Function<String, T> elementParser) implements Function<String, List<T>> {
     @Override
     public List<T> apply(String text) {
       return text.equals(EMPTY_LIST)

@@ -21,7 +21,7 @@ public record SweepPlan(
     boolean untilCovered,
     Shard shard) {
   /** The plan that runs one seed of each test. */
-  public static final SweepPlan SINGLE_RUN = new SweepPlan(null, null, null, false, Shard.WHOLE);
+  static final SweepPlan SINGLE_RUN = new SweepPlan(null, null, null, false, Shard.WHOLE);
 
   /** The bound of a random seed: short enough to type, yet far more seeds than anyone can run. */
   private static final long RANDOM_SEED_BOUND = 1_000_000_000_000L;

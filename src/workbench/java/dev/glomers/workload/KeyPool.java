@@ -26,7 +26,7 @@ public final class KeyPool {
     this(context.test().keyCount(), context.test().maxWritesPerKey(), context.random());
   }
 
-  public KeyPool(int slotCount, int maxWritesPerKey, RandomGenerator random) {
+  KeyPool(int slotCount, int maxWritesPerKey, RandomGenerator random) {
     this.maxWritesPerKey = maxWritesPerKey;
     this.random = random;
     while (slots.size() < slotCount) {

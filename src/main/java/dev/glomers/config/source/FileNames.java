@@ -40,7 +40,7 @@ public final class FileNames {
   }
 
   /** Returns the sorted names of a directory's files, or none if it cannot be read. */
-  public static List<String> list(Path directory) {
+  static List<String> list(Path directory) {
     if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
       return List.of();
     }

@@ -78,7 +78,7 @@ public final class Incarnations {
     return !incarnation.equals(other) && numberOf(incarnation) > numberOf(other);
   }
 
-  public String own() {
+  String own() {
     return own;
   }
 

@@ -50,7 +50,7 @@ public final class VersionVector {
     return valueOf(lengths, log);
   }
 
-  public int stableLength(String log) {
+  int stableLength(String log) {
     return valueOf(stableLengths, log);
   }
 

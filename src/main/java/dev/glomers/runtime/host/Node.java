@@ -115,7 +115,7 @@ public final class Node {
   }
 
   /** Returns the number of messages whose handler returned a stage that has not completed yet. */
-  public int pendingRequestCount() {
+  int pendingRequestCount() {
     return pendingRequestCount.get();
   }
 

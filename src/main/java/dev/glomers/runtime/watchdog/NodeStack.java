@@ -55,7 +55,7 @@ public record NodeStack(List<StackTraceElement> frames) {
   }
 
   /** Returns the node's part of a thread's stack trace. */
-  public static NodeStack of(StackTraceElement[] stackTrace) {
+  static NodeStack of(StackTraceElement[] stackTrace) {
     List<StackTraceElement> frames = new ArrayList<>();
     for (StackTraceElement frame : stackTrace) {
       if (DISPATCHERS.contains(frame.getClassName())) {

@@ -34,7 +34,7 @@ public final class Ladder {
   static final int SHORT_TRIAL_SECONDS = 3;
 
   /** A bug of one run in ten shows in this many runs with a chance of 1 - 0.9^30, or 96 %. */
-  static final int OFFICIAL_SEEDS = 30;
+  private static final int OFFICIAL_SEEDS = 30;
 
   /** Only a simulated cluster of several nodes repeats an official test with more operations. */
   private static final int MAX_OPERATIONS_TO_REPEAT = 2000;

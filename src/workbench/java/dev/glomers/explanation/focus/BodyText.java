@@ -31,7 +31,7 @@ public final class BodyText {
   }
 
   /** Returns the type and the payload of a message in about the given number of characters. */
-  public String describe(RecordedMessage message, int length) {
+  String describe(RecordedMessage message, int length) {
     return describe(message, Set.of(), length);
   }
 

@@ -139,7 +139,7 @@ public record Subject(OptionalLong key, OptionalLong value) {
   }
 
   /** Returns whether there is a key, and a request's field "key" has a name such as log-7. */
-  public boolean isAddressedBy(RecordedMessage request) {
+  boolean isAddressedBy(RecordedMessage request) {
     return key.isPresent()
         && hasDigitsOf(request, key.getAsLong())
         && findAddressedKey(request).equals(Optional.of(Long.toString(key.getAsLong())));

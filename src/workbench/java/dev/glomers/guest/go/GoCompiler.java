@@ -82,7 +82,7 @@ public final class GoCompiler {
    * @param source the package's directory, or its only file
    * @throws UserError if Go is missing or the build fails
    */
-  public static void buildExecutable(Path source, Path output) throws IOException {
+  static void buildExecutable(Path source, Path output) throws IOException {
     ProcessBuilder command = goBuild(source.toAbsolutePath(), output, List.of());
     command.environment().keySet().removeAll(List.of("GOOS", "GOARCH"));
     Result build = run(command);

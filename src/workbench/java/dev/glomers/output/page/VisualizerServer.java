@@ -81,8 +81,7 @@ public final class VisualizerServer implements AutoCloseable {
    * @param socket the address to listen on; port 0 stands for any free port
    * @param html the visualizer as an HTML document
    */
-  public VisualizerServer(InetSocketAddress socket, String html, RunSource runSource)
-      throws IOException {
+  VisualizerServer(InetSocketAddress socket, String html, RunSource runSource) throws IOException {
     this.html = html;
     this.runSource = runSource;
     byte[] secret = new byte[TOKEN_BYTES];

@@ -54,7 +54,7 @@ public final class WebServer implements AutoCloseable {
   }
 
   /** Returns the IP address and the port on which the server listens. */
-  public InetSocketAddress socketAddress() {
+  InetSocketAddress socketAddress() {
     return server.getAddress();
   }
 

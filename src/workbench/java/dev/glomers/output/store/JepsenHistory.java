@@ -49,7 +49,7 @@ public final class JepsenHistory {
   }
 
   /** Returns the invocations and completions as EDN maps, in the order in which they happened. */
-  public static Stream<Map<Keyword, ?>> entries(History history) {
+  static Stream<Map<Keyword, ?>> entries(History history) {
     List<Event> events = new ArrayList<>();
     for (Operation operation : history.operations()) {
       if (operation.isOfMaelstrom()) {

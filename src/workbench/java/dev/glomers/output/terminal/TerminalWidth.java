@@ -23,7 +23,7 @@ public final class TerminalWidth {
   }
 
   /** Adopts the value of {@code COLUMNS}, and returns false if that is not a positive number. */
-  public static boolean readVariable() {
+  private static boolean readVariable() {
     Optional<Integer> columns = parse(System.getenv("COLUMNS"));
     current = columns.orElse(DEFAULT);
     return columns.isPresent();

@@ -23,7 +23,7 @@ public record Fingerprint(SortedMap<Path, String> hashes) {
   private static final List<String> BUILD_INPUTS = List.of(Pom.NAME, "src/main", "config");
 
   /** Reads the inputs of a build below a project's root, or below a copy of that root. */
-  public static Fingerprint ofBuild(Path root) throws IOException {
+  static Fingerprint ofBuild(Path root) throws IOException {
     return take(root, BUILD_INPUTS);
   }
 

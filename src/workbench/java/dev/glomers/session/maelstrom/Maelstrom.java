@@ -44,7 +44,7 @@ public record Maelstrom(Path script) {
    *
    * @return empty if the search finds no executable script
    */
-  static Optional<Maelstrom> find(
+  private static Optional<Maelstrom> find(
       Optional<Path> explicitLocation, Map<String, String> environment) {
     Optional<Path> fromVariable = Optional.ofNullable(environment.get("MAELSTROM")).map(Path::of);
     Optional<Path> configured = explicitLocation.or(() -> fromVariable);

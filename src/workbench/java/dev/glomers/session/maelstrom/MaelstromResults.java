@@ -28,7 +28,7 @@ import us.bpsm.edn.parser.Parsers;
  * @param edn the parsed file: a map with the overall verdict and the report of each checker
  */
 record MaelstromResults(Path store, int partitions, Object edn) {
-  static final String FILE_NAME = "results.edn";
+  private static final String FILE_NAME = "results.edn";
 
   /** The keys under which Maelstrom's checkers explain a failure, in the order of preference. */
   private static final List<String> REASON_KEYS =

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  *
  * @param root the project's directory, whose own name says nothing about a program
  */
-public record ProgramNames(Path root) {
+record ProgramNames(Path root) {
   /** The words that name each challenge. */
   private static final Map<String, Pattern> CHALLENGE_WORDS =
       Map.of(
@@ -55,7 +55,7 @@ public record ProgramNames(Path root) {
    * after a challenge's word only counts that challenge's variants, as in {@code
    * unique-ids/way-1a}.
    */
-  public boolean namesChallenge(UserProgram program, String challenge) {
+  boolean namesChallenge(UserProgram program, String challenge) {
     List<String> words = wordsOf(nameOf(program));
     Pattern challengeWords = Objects.requireNonNull(CHALLENGE_WORDS.get(challenge));
     int number = words.indexOf(challenge);
@@ -80,7 +80,7 @@ public record ProgramNames(Path root) {
     return OTHER_WORKLOAD.matcher(String.join(" ", wordsOf(nameOf(program)))).find();
   }
 
-  public boolean namesAnyChallenge(UserProgram program) {
+  boolean namesAnyChallenge(UserProgram program) {
     return CHALLENGE_WORDS.keySet().stream().anyMatch(number -> namesChallenge(program, number));
   }
 
@@ -88,7 +88,7 @@ public record ProgramNames(Path root) {
    * Returns whether a program's own name names a challenge and nothing else. That holds for {@code
    * maelstrom-kafka}, but not for {@code purge-logs}.
    */
-  public boolean namesOnlyChallenge(UserProgram program) {
+  boolean namesOnlyChallenge(UserProgram program) {
     List<String> words = new ArrayList<>(wordsOf(program.shortName()));
     Course.lessons().forEach(lesson -> words.removeAll(wordsOf(lesson.title())));
     words.removeIf(ProgramNames::isChallengeWord);
@@ -102,7 +102,7 @@ public record ProgramNames(Path root) {
    * @param lessons the parts of the challenge, in order
    * @return the programs by the numbers of their parts. The other parts borrow a program.
    */
-  public Map<String, UserProgram> assign(List<Lesson> lessons, List<UserProgram> programs) {
+  Map<String, UserProgram> assign(List<Lesson> lessons, List<UserProgram> programs) {
     // A script beside a Go or Rust program is usually a tool, and a longer name a variant.
     Comparator<UserProgram> bestFirst =
         Comparator.comparingInt((UserProgram program) -> -bestScore(program, lessons))
@@ -147,7 +147,7 @@ public record ProgramNames(Path root) {
   }
 
   /** Returns whether a program's path tells which of a challenge's parts it solves. */
-  public boolean namesPart(UserProgram program, List<Lesson> lessons) {
+  boolean namesPart(UserProgram program, List<Lesson> lessons) {
     return bestScore(program, lessons) > 0;
   }
 

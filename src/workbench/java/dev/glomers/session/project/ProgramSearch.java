@@ -124,12 +124,12 @@ public final class ProgramSearch {
   }
 
   /** Returns the other programs, which must not run unless the user names them. */
-  public List<UserProgram> tools() {
+  List<UserProgram> tools() {
     return List.copyOf(tools);
   }
 
   /** Returns the reasons why programs may be missing from both lists. */
-  public List<String> problems() {
+  List<String> problems() {
     return List.copyOf(problems);
   }
 

@@ -144,7 +144,7 @@ public final class ProjectFile {
   }
 
   /** Returns the project's directory, as an absolute path. */
-  public Path root() {
+  Path root() {
     return root;
   }
 

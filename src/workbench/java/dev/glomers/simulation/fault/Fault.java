@@ -200,12 +200,12 @@ public enum Fault {
   }
 
   /** Says what the fault does, in Markdown for the manual. */
-  public String description() {
+  String description() {
     return description;
   }
 
   /** Lists the bugs that the fault typically exposes, in Markdown for the manual. */
-  public String exposedBugs() {
+  String exposedBugs() {
     return exposedBugs;
   }
 

@@ -37,7 +37,7 @@ public final class DeterminismCheck {
    * @param index the event's position in the trace without its log lines, counted from 0
    * @param traceLine the second run's event, as a line of JSON
    */
-  public record DifferentEvent(int index, String traceLine) implements Divergence {
+  record DifferentEvent(int index, String traceLine) implements Divergence {
     @Override
     public String summary() {
       return "two runs of the same seed differ at event %d, which in the second run is %s"
@@ -46,7 +46,7 @@ public final class DeterminismCheck {
   }
 
   /** The trace of the second run is a proper prefix of the trace of the first run. */
-  public record MissingEvents(int firstRunCount, int secondRunCount) implements Divergence {
+  record MissingEvents(int firstRunCount, int secondRunCount) implements Divergence {
     @Override
     public String summary() {
       return "the first run of the seed had %d events, but the second run ended after %d"

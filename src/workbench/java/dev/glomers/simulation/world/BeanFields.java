@@ -61,7 +61,7 @@ public final class BeanFields {
    *
    * @param beans the challenge, and then its helpers, whose fields get the name of their class
    */
-  public static Map<String, String> read(List<Object> beans) {
+  static Map<String, String> read(List<Object> beans) {
     BeanFields fields = new BeanFields(beans);
     for (int i = 0; i < beans.size(); i++) {
       Object bean = beans.get(i);
@@ -71,7 +71,7 @@ public final class BeanFields {
   }
 
   /** Returns whether a class is neither the JDK's, nor ours, nor generated as a lambda or proxy. */
-  public static boolean isUserClass(Class<?> type) {
+  static boolean isUserClass(Class<?> type) {
     String name = type.getName();
     return !type.isArray()
         && !type.isSynthetic()

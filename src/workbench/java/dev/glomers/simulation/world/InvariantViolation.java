@@ -17,7 +17,7 @@ public record InvariantViolation(
     String node, long timeNanos, BrokenInvariant invariant, NodeEvent precedingEvent)
     implements Evidence {
   /** Takes the place of a node ID if the broken invariant is one of the simulator's own. */
-  public static final String SIMULATOR = "the simulator";
+  static final String SIMULATOR = "the simulator";
 
   @Override
   public String summary() {
@@ -36,7 +36,7 @@ public record InvariantViolation(
   }
 
   /** A condition that must always hold was false. */
-  public record ConditionFalse(String condition) implements BrokenInvariant {
+  record ConditionFalse(String condition) implements BrokenInvariant {
     @Override
     public String description() {
       return "it is false that " + condition;
@@ -44,8 +44,7 @@ public record InvariantViolation(
   }
 
   /** A number that must never decrease within an incarnation of a node decreased. */
-  public record NumberDecreased(String name, long previous, long current)
-      implements BrokenInvariant {
+  record NumberDecreased(String name, long previous, long current) implements BrokenInvariant {
     @Override
     public String description() {
       return name + " fell from " + previous + " to " + current;
@@ -53,7 +52,7 @@ public record InvariantViolation(
   }
 
   /** Two live nodes hold different items at the same index of a replicated sequence. */
-  public record SequencesDiverged(Object sequence, int index, Object item, Object otherNodesItem)
+  record SequencesDiverged(Object sequence, int index, Object item, Object otherNodesItem)
       implements BrokenInvariant {
     @Override
     public String description() {
@@ -63,7 +62,7 @@ public record InvariantViolation(
   }
 
   /** A node contradicted a value that some node had declared final. */
-  public record FinalValueChanged(Object name, Object finalValue, Object newValue)
+  record FinalValueChanged(Object name, Object finalValue, Object newValue)
       implements BrokenInvariant {
     @Override
     public String description() {
@@ -72,7 +71,7 @@ public record InvariantViolation(
   }
 
   /** A node believes that a peer holds more items of a replicated sequence than the peer does. */
-  public record PeerOverestimated(String peer, Object sequence, long assumedLength, int length)
+  record PeerOverestimated(String peer, Object sequence, long assumedLength, int length)
       implements BrokenInvariant {
     @Override
     public String description() {
@@ -88,7 +87,7 @@ public record InvariantViolation(
   }
 
   /** The node handled a message. */
-  public record MessageReceived(Packet packet) implements NodeEvent {
+  record MessageReceived(Packet packet) implements NodeEvent {
     @Override
     public String description() {
       return "the delivery of " + packet.message();
@@ -96,7 +95,7 @@ public record InvariantViolation(
   }
 
   /** The node ran the task of one of its timers. */
-  public record TimerFired() implements NodeEvent {
+  record TimerFired() implements NodeEvent {
     @Override
     public String description() {
       return "a timer fired";

@@ -170,7 +170,7 @@ public final class World {
    *
    * @param id the ID of the node or service that the line is about
    */
-  public void log(String id, String line) {
+  void log(String id, String line) {
     record(runtimeLogLines, id, line);
   }
 

@@ -48,7 +48,7 @@ public final class CommonAnomalies {
           .checkedByMaelstrom()
           .declare();
 
-  public static final AnomalyKind NO_SET_UP =
+  static final AnomalyKind NO_SET_UP =
       ANOMALIES
           .kind("no-set-up", BROKEN_PROTOCOL, AT_ONCE)
           .meaning(
@@ -68,7 +68,7 @@ public final class CommonAnomalies {
           .checkedByMaelstrom()
           .declare();
 
-  public static final AnomalyKind CLOSED_STDOUT =
+  static final AnomalyKind CLOSED_STDOUT =
       ANOMALIES
           .kind("closed-stdout", BROKEN_PROTOCOL, AT_ONCE)
           .meaning("A node's process closed its stdout and kept running.")
@@ -76,7 +76,7 @@ public final class CommonAnomalies {
           .hint("Keep stdout open as long as the node runs.")
           .declare();
 
-  public static final AnomalyKind DEAF =
+  static final AnomalyKind DEAF =
       ANOMALIES
           .kind("deaf", BROKEN_PROTOCOL, AT_ONCE)
           .meaning(
@@ -87,7 +87,7 @@ public final class CommonAnomalies {
           .hint("Keep reading stdin while handlers wait.")
           .declare();
 
-  public static final AnomalyKind IGNORED_TEXT =
+  static final AnomalyKind IGNORED_TEXT =
       ANOMALIES
           .kind("ignored-text", BROKEN_PROTOCOL, AT_ONCE)
           .meaning(
@@ -97,7 +97,7 @@ public final class CommonAnomalies {
           .hint("Write a message and its newline in one step, under a lock.")
           .declare();
 
-  public static final AnomalyKind NOT_A_MESSAGE =
+  static final AnomalyKind NOT_A_MESSAGE =
       ANOMALIES
           .kind("not-a-message", BROKEN_PROTOCOL, AT_ONCE)
           .meaning(
@@ -106,7 +106,7 @@ public final class CommonAnomalies {
           .basis(ONLY_MESSAGES)
           .declare();
 
-  public static final AnomalyKind MALFORMED_REPLY =
+  static final AnomalyKind MALFORMED_REPLY =
       ANOMALIES
           .kind("malformed-reply", BROKEN_PROTOCOL, AT_ONCE)
           .meaning(

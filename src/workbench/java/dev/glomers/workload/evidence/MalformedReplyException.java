@@ -71,12 +71,12 @@ public final class MalformedReplyException extends RuntimeException {
   }
 
   /** Returns the broken rule for people, such as {@code messages: missing}. */
-  public String reason() {
+  String reason() {
     return reason;
   }
 
   /** Returns the reply's source, destination and body. */
-  public String reply() {
+  String reply() {
     return reply;
   }
 }

@@ -336,7 +336,7 @@ public sealed interface ProtocolViolation extends Evidence {
     }
 
     /** Returns the violation and its consequence. */
-    public String summaryWithoutTime() {
+    String summaryWithoutTime() {
       return violation.summary() + "; after that, Maelstrom reads nothing more from this node";
     }
 

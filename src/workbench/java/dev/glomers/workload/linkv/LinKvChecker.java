@@ -97,7 +97,7 @@ public final class LinKvChecker implements Checker {
   }
 
   /** Returns empty for an operation that has neither changed nor revealed the register's value. */
-  static Optional<RegisterOperation> toRegisterOperation(Operation operation) {
+  private static Optional<RegisterOperation> toRegisterOperation(Operation operation) {
     if (operation.request() instanceof Write write) {
       return operation.isRefused()
           ? Optional.empty()

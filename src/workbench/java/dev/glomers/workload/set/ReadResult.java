@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReadResult(BitSet elements, List<Json> invalidValues, @Nullable Integer firstDuplicate) {
   /** Exceeds every element that a run adds, and so bounds the memory that a bit set can take. */
-  static final int MAX_ELEMENT = (1 << 20) - 1;
+  private static final int MAX_ELEMENT = (1 << 20) - 1;
 
   /** The number of elements above which {@link #toString} prints a count instead of a list. */
   private static final int MAX_PRINTED_ELEMENTS = 10;

@@ -17,7 +17,7 @@ public final class DependencyGraph {
   private final List<Deque<Edge>> outgoing = new ArrayList<>();
 
   /** Creates a graph without edges, whose vertices are 0 to {@code vertexCount - 1}. */
-  public DependencyGraph(int vertexCount) {
+  DependencyGraph(int vertexCount) {
     for (int vertex = 0; vertex < vertexCount; vertex++) {
       outgoing.add(new ArrayDeque<>(2));
     }
@@ -30,7 +30,7 @@ public final class DependencyGraph {
     }
   }
 
-  public int vertexCount() {
+  int vertexCount() {
     return outgoing.size();
   }
 

@@ -55,7 +55,7 @@ public final class KeyHistory {
   }
 
   /** Returns the write of a value, or null if no transaction wrote that value to this key. */
-  public @Nullable Write writeOf(int value) {
+  @Nullable Write writeOf(int value) {
     return value >= 0 && value < writesByValue.size() ? writesByValue.get(value) : null;
   }
 

@@ -74,7 +74,7 @@ public final class TransactionAnomalies {
           .checkedByMaelstrom()
           .declare();
 
-  public static final AnomalyKind FUTURE_READ =
+  static final AnomalyKind FUTURE_READ =
       ANOMALIES
           .kind("future-read", WRONG_DATA, AT_ONCE)
           .meaning("A read returned a value that its own transaction writes only later.")
@@ -91,7 +91,7 @@ public final class TransactionAnomalies {
           .certainOnlyIf(TransactionAnomalies::cannotBeWrittenLater)
           .declare();
 
-  public static final AnomalyKind G1A =
+  static final AnomalyKind G1A =
       ANOMALIES
           .kind("G1a", WRONG_DATA, AT_ONCE)
           .meaning("Aborted read: a read returned a value that an aborted transaction wrote.")
@@ -100,7 +100,7 @@ public final class TransactionAnomalies {
           .checkedByMaelstrom()
           .declare();
 
-  public static final AnomalyKind G1B =
+  static final AnomalyKind G1B =
       ANOMALIES
           .kind("G1b", WRONG_DATA, AT_ONCE)
           .meaning(

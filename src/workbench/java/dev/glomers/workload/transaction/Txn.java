@@ -22,7 +22,7 @@ public record Txn(Datatype datatype, List<KeyAccess> accesses) implements Jepsen
   }
 
   /** Returns whether a later micro-operation writes the key of the one at {@code index}. */
-  public boolean isWrittenAfter(int index) {
+  boolean isWrittenAfter(int index) {
     int key = accesses.get(index).key();
     for (int later = index + 1; later < accesses.size(); later++) {
       if (accesses.get(later).key() == key && accesses.get(later).isWrite()) {
@@ -47,7 +47,7 @@ public record Txn(Datatype datatype, List<KeyAccess> accesses) implements Jepsen
    * Returns whether the micro-operation at {@code index} is an external read: a read that is the
    * transaction's first access to its key, and so observes only the writes of other transactions.
    */
-  public boolean isExternalRead(int index) {
+  boolean isExternalRead(int index) {
     return accesses.get(index).isRead() && previousAccess(index).isEmpty();
   }
 

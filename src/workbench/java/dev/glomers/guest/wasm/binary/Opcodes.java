@@ -44,7 +44,7 @@ public final class Opcodes {
   public static final int FUNCTION_TYPE = 0x60;
   public static final int I32 = 0x7f;
   public static final int I64 = 0x7e;
-  public static final int FUNCTION_REFERENCE = 0x70;
+  static final int FUNCTION_REFERENCE = 0x70;
 
   private Opcodes() {}
 }
