@@ -271,6 +271,15 @@ class ConfigSourcesTest {
         .hasMessageContainingAll(file.replaceAll(".*/", ""), "save the file as UTF-8");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"my.size=1\n", "my.size=12\n"})
+  void lineInUtf8AfterUtf16IsRejected(String line) throws IOException {
+    Path file = root.resolve("project/config/application.properties");
+    Files.writeString(file, "# A first line\r\n", StandardCharsets.UTF_16);
+    Files.writeString(file, line, StandardOpenOption.APPEND);
+    assertThatThrownBy(() -> valueOf(GUARD)).hasMessageContaining("save the file as UTF-8");
+  }
+
   @Test
   void commentsInLatin1AreHarmlessInAnEnvFile() throws IOException {
     String text = "# café\nOTHER=1 # café\nGLOMERS_GOSSIP_GUARD=1ms # café\n";

@@ -106,14 +106,23 @@ public record ConfigFile(String name, String text) {
     Map<String, String> values = new HashMap<>();
     for (String key : properties.stringPropertyNames()) {
       String value = properties.getProperty(key).strip();
-      // In a .env file, the value of another program's variable still has its comment.
-      int comment = isEnvFile() ? value.indexOf(" #") : -1;
-      if ((key + (comment < 0 ? value : value.substring(0, comment))).contains(UNDECODABLE)) {
-        throw new UserError(
-            "%s: the line of %s is not valid UTF-8; save the file as UTF-8".formatted(name, key));
-      }
+      requireDecoded(key, value);
       values.put(key, value);
     }
     return values;
+  }
+
+  private void requireDecoded(String key, String value) {
+    // In a .env file, the value of another program's variable still has its comment.
+    int comment = isEnvFile() ? value.indexOf(" #") : -1;
+    String setting = key + (comment < 0 ? value : value.substring(0, comment));
+    // Lines in UTF-8 that were appended to a file in UTF-16 decode as a single key without any
+    // ASCII.
+    boolean isAppended = value.isEmpty() && !key.isEmpty() && key.chars().allMatch(c -> c > 0x7f);
+    if (setting.contains(UNDECODABLE) || isAppended) {
+      throw new UserError(
+          "%s: the line of %s is in the wrong encoding; save the file as UTF-8"
+              .formatted(name, key));
+    }
   }
 }

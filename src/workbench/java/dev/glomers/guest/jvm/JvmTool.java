@@ -3,8 +3,8 @@ package dev.glomers.guest.jvm;
 import dev.glomers.guest.source.BuildTool;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.installation.CommandPath;
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public enum JvmTool {
    * execute. The path has a slash, at which Maven Wrapper 3.3.2 cuts it to find its directory.
    */
   private List<String> wrapperCommand(Path root) throws IOException {
-    String script = Files.readString(root.resolve(wrapper), StandardCharsets.ISO_8859_1);
+    String script = TextFiles.decode(Files.readAllBytes(root.resolve(wrapper)));
     boolean needsBash = script.lines().findFirst().orElse("").matches("#!.*bash.*");
     return List.of(needsBash ? "bash" : "sh", "./" + wrapper);
   }
