@@ -7,6 +7,7 @@ import dev.glomers.gossip.GossipConfig.Topology;
 import dev.glomers.gossip.peers.Sync;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a newly started node fetches the items that its peers hold. The peers are scripted. */
@@ -127,7 +128,14 @@ class ReplicationCatchUpTest extends ScriptedPeers {
     Replication node = startMeshNode();
     var caughtUp = node.catchUp().toCompletableFuture();
     deliverSyncReply(node, "n2");
-    node.onSync("n0", new Sync(false, Map.of(), timedBatchFrom("n0").to("n1.0").build()));
+    node.onSync(
+        "n0",
+        new Sync(
+            false,
+            Map.of(),
+            timedBatchFrom("n0").to("n1.0").build(),
+            Optional.empty(),
+            Optional.empty()));
     assertThat(advanceMillis(80)).containsExactly("sync request to n0");
     assertThat(caughtUp).isNotDone();
   }

@@ -9,6 +9,7 @@ import dev.glomers.gossip.peers.Sync;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,7 +37,9 @@ class ReplicationRepairTest extends ScriptedPeers {
   void syncRequestGetsImmediateReplyWithMissingItems() {
     Replication node = startMeshNode();
     node.add(ITEM);
-    node.onSync("n0", new Sync(true, Map.of(), timedBatchFrom("n0").build()));
+    node.onSync(
+        "n0",
+        new Sync(true, Map.of(), timedBatchFrom("n0").build(), Optional.empty(), Optional.empty()));
     assertThat(sent).containsExactly("sync reply to n0");
     // The sync reply carried the item, so n0 needs no batch.
     assertThat(advanceMillis(100)).containsExactly("batch to n2");
@@ -49,7 +52,10 @@ class ReplicationRepairTest extends ScriptedPeers {
     assertThat(sent).containsExactly("sync request to n0");
     for (int ms = 0; ms < 30_000 && !"hub".equals(node.shows().get("role")); ms++) {
       if (sent.contains("sync request to n2")) {
-        node.onSync("n2", new Sync(false, Map.of(), emptyBatchFromFollower()));
+        node.onSync(
+            "n2",
+            new Sync(
+                false, Map.of(), emptyBatchFromFollower(), Optional.empty(), Optional.empty()));
       }
       advanceMillis(1);
     }

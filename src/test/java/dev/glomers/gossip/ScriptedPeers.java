@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -208,7 +209,9 @@ abstract class ScriptedPeers {
 
   /** Delivers a sync reply with the peer's version vector and without items. */
   void deliverSyncReply(Replication node, String peer, Map<String, Integer> version) {
-    node.onSync(peer, new Sync(false, version, timedBatchFrom(peer).build()));
+    node.onSync(
+        peer,
+        new Sync(false, version, timedBatchFrom(peer).build(), Optional.empty(), Optional.empty()));
   }
 
   /** Returns an empty batch in which n2 names the node under test, n1, as its hub. */

@@ -20,8 +20,4 @@ public record Sync(
     Map<String, Integer> have,
     Batch batch,
     Optional<Page> page,
-    Optional<Integer> staged) {
-  public Sync(boolean asks, Map<String, Integer> have, Batch batch) {
-    this(asks, have, batch, Optional.empty(), Optional.empty());
-  }
-}
+    Optional<Integer> staged) {}

@@ -12,7 +12,6 @@ import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.network.Trace;
 import dev.glomers.workload.freedom.CorrectNode;
 import dev.glomers.workload.freedom.CorrectNodes;
 import java.nio.file.Path;
@@ -101,7 +100,7 @@ class CorrectNodesTest {
             .limit(Suite.seeds(200))
             .toList();
     for (Trial trial : trials) {
-      Run run = nodes.run(part, trial.test(), trial.seed(), Trace.NONE);
+      Run run = nodes.simulation(part, trial.test()).run(trial.seed());
       assertThat(new TrialJudge(part, ladder).judge(trial, run, new Transcript()).anomalies())
           .as("%s: %s", part, trial)
           .allMatch(Anomaly::isWeakness);

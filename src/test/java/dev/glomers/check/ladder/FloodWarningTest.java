@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.guest.process.StderrFilter;
-import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.session.TestRunner;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestSpec;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -172,11 +169,6 @@ class FloodWarningTest {
         send(trace, 5, 2100, RETRY);
         throw new CancellationException();
       };
-    }
-
-    @Override
-    public Run run(Part part, OfficialTest test, long seed, Trace trace) throws IOException {
-      return runner(UnaryOperator.identity(), StderrFilter.NONE).run(test, seed, trace);
     }
 
     @Override

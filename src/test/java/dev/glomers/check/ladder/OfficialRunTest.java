@@ -130,11 +130,6 @@ class OfficialRunTest {
     NodesUnderTest asProcesses =
         new NodesUnderTest() {
           @Override
-          public Run run(Part part, OfficialTest test, long seed, Trace trace) throws IOException {
-            return slow.run(part, test, seed, trace);
-          }
-
-          @Override
           public Optional<String> buildHash() {
             return Optional.empty();
           }

@@ -2,7 +2,6 @@ package dev.glomers.check.ladder;
 
 import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
@@ -12,7 +11,6 @@ import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,11 +102,6 @@ final class ScriptedProcesses implements NodesUnderTest.Real {
       finished.add(new Finished(attempt, behavior, phases.hadFullRecovery));
       return run;
     };
-  }
-
-  @Override
-  public Run run(Part part, OfficialTest test, long seed, Trace trace) throws IOException {
-    return runner(UnaryOperator.identity(), StderrFilter.NONE).run(test, seed, trace);
   }
 
   @Override

@@ -15,9 +15,7 @@ import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.TrialResult;
-import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
@@ -105,11 +103,6 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
       this.isCompiled = isCompiled;
       this.isSimulated = isSimulated;
       openBuilds.incrementAndGet();
-    }
-
-    @Override
-    public Run run(Part part, OfficialTest test, long seed, Trace trace) {
-      throw new AssertionError("only the tester runs nodes");
     }
 
     @Override

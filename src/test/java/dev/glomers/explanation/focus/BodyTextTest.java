@@ -6,6 +6,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Packet;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,6 @@ class BodyTextTest {
     Transcript transcript = new Transcript();
     transcript.sent(0, new Packet(0, src, dest, line.getBytes(StandardCharsets.UTF_8), 0));
     return new BodyText(new Subject(OptionalLong.of(7), OptionalLong.of(5)))
-        .describe(transcript.messages().get(0), 40);
+        .describe(transcript.messages().get(0), Set.of(), 40);
   }
 }

@@ -30,12 +30,10 @@ public final class BodyText {
     this.subject = subject;
   }
 
-  /** Returns the type and the payload of a message in about the given number of characters. */
-  String describe(RecordedMessage message, int length) {
-    return describe(message, Set.of(), length);
-  }
-
-  /** Does the same, but keeps every row such as ["r",key,value] that has one of some keys. */
+  /**
+   * Returns the type and the payload of a message in about the given number of characters. It keeps
+   * every row such as ["r",key,value] that has one of the keys.
+   */
   public String describe(RecordedMessage message, Set<Long> keys, int length) {
     JsonTree body = message.body();
     if (message.isError()) {

@@ -4,10 +4,8 @@ import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.TestRunner;
-import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
-import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.SavedModule;
 import java.io.IOException;
 import java.util.List;
@@ -27,8 +25,6 @@ import java.util.function.UnaryOperator;
  * <p>Several threads may run tests at the same time. Closing the nodes frees their resources.
  */
 public interface NodesUnderTest extends AutoCloseable {
-  Run run(Part part, OfficialTest test, long seed, Trace trace) throws IOException;
-
   /** Returns the hash of the compiler's output, or empty if Glomers has not compiled the nodes. */
   Optional<String> buildHash();
 
@@ -84,11 +80,6 @@ public interface NodesUnderTest extends AutoCloseable {
     @Override
     default Optional<String> buildHash() {
       return toSaved().map(SavedModule::sha256);
-    }
-
-    @Override
-    default Run run(Part part, OfficialTest test, long seed, Trace trace) {
-      return simulation(part, test).run(seed, trace);
     }
   }
 }

@@ -115,12 +115,7 @@ public final class RealProcesses implements NodesUnderTest.Real {
     return new ProcessPlatform(executable(), arguments, directories, logStderr, new GoExecutable());
   }
 
-  @Override
-  public Run run(Part part, OfficialTest test, long seed, Trace trace) throws IOException {
-    return run(test, seed, trace);
-  }
-
-  /** Runs a test to its end. Real processes need no part, because they configure themselves. */
+  /** Runs a test to its end. */
   public Run run(OfficialTest test, long seed, Trace trace) throws IOException {
     try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
       return Simulation.of(test, platform).run(seed, trace);
