@@ -258,6 +258,7 @@ class ConfigSourcesTest {
     "project/config/application-7-mine.properties, UTF-16BE,   my.size=1",
     "classes/application.properties,               UTF-16LE,   my.size=1",
     "project/.env,                                 UTF-16LE,   MY_SIZE=1",
+    "work/.env,                                    UTF-16LE,   GLOMERS_DURABILITY=disk",
     "project/config/application.properties,        ISO-8859-1, my.name=café",
     "project/config/application.properties,        ISO-8859-1, my.café=1",
     "work/.env,                                    ISO-8859-1, GLOMERS_DATA_DIR=café"
@@ -282,7 +283,7 @@ class ConfigSourcesTest {
 
   @Test
   void commentsInLatin1AreHarmlessInAnEnvFile() throws IOException {
-    String text = "# café\nOTHER=1 # café\nGLOMERS_GOSSIP_GUARD=1ms # café\n";
+    String text = "# café\nOTHER=1\t# café\nGLOMERS_GOSSIP_GUARD=1ms # café\n";
     Files.writeString(root.resolve("project/.env"), text, StandardCharsets.ISO_8859_1);
     assertThat(valueOf(GUARD)).isEqualTo("1ms");
   }
@@ -292,6 +293,16 @@ class ConfigSourcesTest {
     write("work/config/application.properties", "home=C:\\users");
     write("work/.env", "HOME=C:\\users\\me");
     Files.createDirectory(root.resolve("project/.env"));
+    assertThat(valueOf(GUARD)).isEqualTo("20ms");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PASSWORD=sésame\n", "\0ENCRYPTED\0é"})
+  void fileOfAnotherToolMayHaveAnyEncoding(String text) throws IOException {
+    write("work/config/application.properties", "");
+    for (String file : List.of("work/.env", "work/config/application.properties")) {
+      Files.writeString(root.resolve(file), text, StandardCharsets.ISO_8859_1);
+    }
     assertThat(valueOf(GUARD)).isEqualTo("20ms");
   }
 

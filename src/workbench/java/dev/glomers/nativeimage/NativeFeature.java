@@ -78,8 +78,8 @@ public final class NativeFeature implements Feature {
   /**
    * Registers every class of the project for reflection, because messages, challenges and
    * configuration objects are inspected and instantiated reflectively. Also registers a proxy class
-   * for {@code Trace} and each of its subinterfaces, because {@code Trace.all} returns a dynamic
-   * proxy, and a native executable cannot generate classes at run time.
+   * for {@code Trace}, because {@code Trace.all} returns a dynamic proxy, and a native executable
+   * cannot generate classes at run time.
    */
   @Override
   public void beforeAnalysis(BeforeAnalysisAccess access) {
@@ -98,15 +98,13 @@ public final class NativeFeature implements Feature {
           // The simulator reads these class files, to find code that it cannot simulate.
           RuntimeResourceAccess.addResource(type.getModule(), name.replace('.', '/') + ".class");
         }
-        if (type.isInterface() && Trace.class.isAssignableFrom(type)) {
-          RuntimeProxyCreation.register(type);
-        }
       }
       Class<?> mapping = access.findClassByName(name + CONFIG_MAPPING_SUFFIX);
       if (mapping != null) {
         registerForReflection(mapping);
       }
     }
+    RuntimeProxyCreation.register(Trace.class);
     ClientProxies.defineAllClasses().forEach(NativeFeature::registerForReflection);
     // SmallRye Config converts a property by reflection, with a method such as LocalDate.parse.
     for (String name : injectedPropertyTypes()) {

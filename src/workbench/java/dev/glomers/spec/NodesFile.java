@@ -3,9 +3,7 @@ package dev.glomers.spec;
 import dev.glomers.part.NodeNames;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.TextFiles;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +14,9 @@ import java.util.List;
  */
 public record NodesFile(Path path, List<String> lines) {
   public static NodesFile read(Path path) {
-    try (BufferedReader reader = new BufferedReader(TextFiles.open(path))) {
-      return new NodesFile(path, reader.lines().toList());
-    } catch (IOException | UncheckedIOException e) {
+    try {
+      return new NodesFile(path, TextFiles.read(path).lines().toList());
+    } catch (IOException e) {
       throw new UserError("--nodes-file: cannot read " + e.getMessage());
     }
   }

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -26,9 +27,6 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * @param text the content, in the syntax of a properties file
  */
 public record ConfigFile(String name, String text) {
-  /** The replacement character, which stands for malformed bytes. */
-  private static final String UNDECODABLE = "\ufffd";
-
   /** Reads a properties file or a {@code .env} file from the file system. */
   public static ConfigFile read(Path file) {
     try {
@@ -93,6 +91,7 @@ public record ConfigFile(String name, String text) {
   }
 
   private Map<String, String> parse() {
+    requireDecoded();
     Properties properties = new Properties();
     try {
       properties.load(new StringReader(text));
@@ -105,24 +104,31 @@ public record ConfigFile(String name, String text) {
     }
     Map<String, String> values = new HashMap<>();
     for (String key : properties.stringPropertyNames()) {
-      String value = properties.getProperty(key).strip();
-      requireDecoded(key, value);
-      values.put(key, value);
+      values.put(key, properties.getProperty(key).strip());
     }
     return values;
   }
 
-  private void requireDecoded(String key, String value) {
-    // In a .env file, the value of another program's variable still has its comment.
-    int comment = isEnvFile() ? value.indexOf(" #") : -1;
-    String setting = key + (comment < 0 ? value : value.substring(0, comment));
-    // Lines in UTF-8 that were appended to a file in UTF-16 decode as a single key without any
-    // ASCII.
-    boolean isAppended = value.isEmpty() && !key.isEmpty() && key.chars().allMatch(c -> c > 0x7f);
-    if (setting.contains(UNDECODABLE) || isAppended) {
-      throw new UserError(
-          "%s: the line of %s is in the wrong encoding; save the file as UTF-8"
-              .formatted(name, key));
+  /** Refuses a malformed line by its number, because its text may be a secret. */
+  private void requireDecoded() {
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      // UTF-8 that was appended to UTF-16 decodes without any ASCII, not even a line break.
+      boolean isAppended = !line.isEmpty() && text.endsWith(line) && line.matches("\\P{ASCII}+");
+      if (isAppended || (isMalformed(line) && isMalformed(withoutComment(line)))) {
+        throw new UserError(
+            "%s: line %d is in the wrong encoding; save the file as UTF-8".formatted(name, i + 1));
+      }
     }
+  }
+
+  private String withoutComment(String line) {
+    return line.replaceFirst(isEnvFile() ? "(^|\\h)#.*" : "^\\h*[#!].*", "");
+  }
+
+  /** The replacement character U+FFFD stands for malformed bytes. */
+  private static boolean isMalformed(String line) {
+    return line.contains("\ufffd") || line.contains("\0");
   }
 }

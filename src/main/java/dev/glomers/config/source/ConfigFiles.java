@@ -1,16 +1,19 @@
 package dev.glomers.config.source;
 
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -177,8 +180,25 @@ public final class ConfigFiles {
   private void addWorkingFile(List<ConfigSource> sources, String name, int ordinal) {
     for (Path file : workingFiles) {
       if (file.endsWith(name)) {
-        addUnlessUnreadable(sources, file, ordinal);
+        try {
+          addUnlessUnreadable(sources, file, ordinal);
+        } catch (UserError wrongEncoding) {
+          // Another program's file may be in Latin-1, or even encrypted.
+          if (mentionsGlomers(file)) {
+            throw wrongEncoding;
+          }
+          Notice.printOnce("ignored " + file + ", which is not in UTF-8");
+        }
       }
+    }
+  }
+
+  private static boolean mentionsGlomers(Path file) {
+    try {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+      return text.replace("\0", "").toLowerCase(Locale.ROOT).contains("glomers");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -71,7 +71,11 @@ public final class Misspellings {
     // The source of a .env file lists each variable a second time, as a property with dots.
     Set<String> checked = new HashSet<>(COMMON_VARIABLES);
     for (String variable : new TreeSet<>(variables)) {
+      // The variable of a profile begins with the profile's name, as in _3D_BROADCAST_GLOMERS_.
       String name = toVariableName(variable);
+      if (name.startsWith("_")) {
+        name = name.substring(name.indexOf("_GLOMERS_") + 1);
+      }
       if (!name.startsWith("GLOMERS_") || !checked.add(name)) {
         continue;
       }

@@ -20,10 +20,10 @@ import org.apache.commons.io.input.XmlStreamReader;
  * declaration selects the encoding, and any other text is UTF-8. Malformed bytes, such as those of
  * a comment in Latin-1, become the Unicode replacement character.
  *
- * <p>All methods but {@link #decode} throw a {@link CharConversionException} at a NUL character,
- * which reveals UTF-16 without a byte-order mark. They throw an {@link IOException} when a line
- * exceeds {@link #MAX_LINE_LENGTH} characters, so that a file without line breaks cannot exhaust
- * the memory.
+ * <p>All methods but {@link #decode} throw a {@link CharConversionException} at a NUL character
+ * within the text, which reveals UTF-16 without a byte-order mark. They allow the zeros that a
+ * crash can leave at the end of a log. They throw an {@link IOException} when a line exceeds {@link
+ * #MAX_LINE_LENGTH} characters, so that a file without line breaks cannot exhaust the memory.
  */
 public final class TextFiles {
   static final int MAX_LINE_LENGTH = 64 << 20;
@@ -80,12 +80,13 @@ public final class TextFiles {
     }
   }
 
-  /** A reader that fails as soon as it meets a NUL character or an overlong line. */
+  /** A reader that fails as soon as it meets text after a NUL character, or an overlong line. */
   private static final class CheckedReader extends Reader {
     private final Reader in;
     private final String sourceName;
     private long lineNumber = 1;
     private int lineLength;
+    private boolean isAfterNul;
 
     CheckedReader(Reader in, String sourceName) {
       this.in = in;
@@ -96,13 +97,15 @@ public final class TextFiles {
     public int read(char[] buffer, int offset, int length) throws IOException {
       int count = in.read(buffer, offset, length);
       for (int i = offset; i < offset + count; i++) {
-        if (buffer[i] == '\n') {
-          lineNumber++;
-          lineLength = 0;
-        } else if (buffer[i] == 0) {
+        if (isAfterNul && buffer[i] != 0) {
           throw new CharConversionException(
               "%s: line %d has a NUL character, as UTF-16 does; save the file as UTF-8"
                   .formatted(sourceName, lineNumber));
+        }
+        isAfterNul = buffer[i] == 0;
+        if (buffer[i] == '\n') {
+          lineNumber++;
+          lineLength = 0;
         } else if (++lineLength > MAX_LINE_LENGTH) {
           throw new IOException(
               "%s: line %d is longer than the limit of %d characters"

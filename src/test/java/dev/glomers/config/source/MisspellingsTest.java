@@ -30,8 +30,8 @@ class MisspellingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"glomers.durabilty", "glomers.kafka.log"})
-  void variableIsAlsoCheckedIfItsNameHasDots(String name) {
+  @ValueSource(strings = {"glomers.durabilty", "glomers.kafka.log", "_5C_KAFKA_GLOMERS_KAFKA_LOG"})
+  void variableIsAlsoCheckedIfItsNameHasDotsOrAProfile(String name) {
     assertThatThrownBy(() -> warnings(List.of(name))).hasMessageStartingWith(name + ": no such");
   }
 

@@ -33,8 +33,13 @@ class TextFilesTest {
   @Test
   void nulIsRejectedWithItsLineNumber() {
     assertThatIOException()
-        .isThrownBy(() -> countCharacters(new byte[] {'a', '\n', 'b', 0}))
+        .isThrownBy(() -> countCharacters(new byte[] {'a', '\n', 'b', 0, 'c'}))
         .withMessageContainingAll("line 2", "NUL", "UTF-8");
+  }
+
+  @Test
+  void logMayEndWithTheZerosOfACrash() throws IOException {
+    assertThat(countCharacters(new byte[] {'a', '\n', 0, 0})).isEqualTo(4);
   }
 
   @Test
