@@ -47,14 +47,8 @@ public abstract class ProgramNode extends ServerNode {
   /** Starts the program of a new incarnation. */
   protected abstract void startProgram();
 
-  /** Kills the program, as SIGKILL does. Also called at the end of the run, even on a dead node. */
-  protected abstract void killProgram();
-
   /** Pauses the program, as SIGSTOP does. */
   protected abstract void pauseProgram();
-
-  /** Resumes a paused program, as SIGCONT does. */
-  protected abstract void resumeProgram();
 
   /** Passes the line of a packet, which includes its newline, to the program's stdin. */
   protected abstract void writeToStdin(Packet packet, byte[] line);
@@ -84,19 +78,9 @@ public abstract class ProgramNode extends ServerNode {
   }
 
   @Override
-  protected final void onKill() {
-    killProgram();
-  }
-
-  @Override
   protected final void onPause() {
     pausedDuringInit = true;
     pauseProgram();
-  }
-
-  @Override
-  protected final void onResume() {
-    resumeProgram();
   }
 
   /** Ends the run if {@code init} gets no reply in time. A pause restarts the timer. */

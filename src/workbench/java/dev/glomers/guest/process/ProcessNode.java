@@ -218,12 +218,12 @@ final class ProcessNode extends ProgramNode {
   }
 
   @Override
-  protected void resumeProgram() {
+  protected void onResume() {
     latest().process().signal("CONT");
   }
 
   @Override
-  protected void killProgram() {
+  protected void onKill() {
     if (latest != null) {
       latest.process().kill();
       latest.stdout().close();

@@ -82,11 +82,11 @@ final class WasmNode extends ProgramNode {
 
   @Override
   protected void pauseProgram() {
-    // A step that becomes due during the pause waits for resumeProgram().
+    // A step that becomes due during the pause waits for onResume().
   }
 
   @Override
-  protected void resumeProgram() {
+  protected void onResume() {
     scheduler.onResume();
   }
 
@@ -223,7 +223,7 @@ final class WasmNode extends ProgramNode {
 
   /** The engine discards the guest when the node's next incarnation or run takes its first step. */
   @Override
-  protected void killProgram() {
+  protected void onKill() {
     scheduler.cancel();
   }
 

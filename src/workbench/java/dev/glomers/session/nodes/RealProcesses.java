@@ -6,13 +6,10 @@ import dev.glomers.guest.jvm.JvmTool;
 import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.guest.process.StderrFilter;
-import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.NodeLauncher;
 import dev.glomers.session.TestRunner;
-import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
@@ -113,13 +110,6 @@ public final class RealProcesses implements NodesUnderTest.Real {
   public ProcessPlatform newPlatform(NodeDirectories directories, boolean logStderr)
       throws IOException {
     return new ProcessPlatform(executable(), arguments, directories, logStderr, new GoExecutable());
-  }
-
-  /** Runs a test to its end. */
-  public Run run(OfficialTest test, long seed, Trace trace) throws IOException {
-    try (ProcessPlatform platform = newPlatform(NodeDirectories.PRIVATE, false)) {
-      return Simulation.of(test, platform).run(seed, trace);
-    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessPlatform;
+import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.output.files.OutputFiles;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.files.RunArchive;
@@ -20,6 +21,7 @@ import dev.glomers.part.Part;
 import dev.glomers.session.ChallengeGuide;
 import dev.glomers.session.NodeLauncher;
 import dev.glomers.session.RunProgress;
+import dev.glomers.session.TestRunner;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.session.nodes.RealProcesses;
@@ -51,6 +53,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,8 +155,8 @@ public final class ProcessSession {
     List<Part> parts = selected;
     UserProgram program = spec.program();
     if (selectsAllParts() && program != null && usersProgram != null) {
-      parts =
-          WorkloadDetector.selectAndAnnounce(program.path().toString(), usersProgram::run, parts);
+      TestRunner runner = usersProgram.runner(UnaryOperator.identity(), StderrFilter.NONE);
+      parts = WorkloadDetector.selectAndAnnounce(program.path().toString(), runner, parts);
     }
     return parts.stream().flatMap(part -> TestCase.allOf(spec, part).stream()).toList();
   }
