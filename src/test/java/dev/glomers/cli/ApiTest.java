@@ -73,11 +73,11 @@ class ApiTest {
     Matcher row = ROW.matcher(Files.readString(PAGE));
     while (row.find()) {
       String type = row.group(2).replace('/', '.') + "." + row.group(1).replace('.', '$');
-      listed.put(type, findAll("`(\\w+)`", List.of(row.group(3))));
+      listed.put(type, findAll("`([a-z]\\w*)`", List.of(row.group(3))));
     }
 
     Map<String, Set<String>> guarded = new TreeMap<>();
-    // The page names the methods, and mentions constructors and constants in words.
+    // Only the methods are compared, because the page sums up constructors and constants.
     releasedApi().forEach((type, members) -> guarded.put(type, findAll(" (\\w+)\\(", members)));
     assertThat(listed).isEqualTo(guarded);
   }
