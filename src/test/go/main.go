@@ -5,7 +5,8 @@
 //	glomers simulate 4 --go src/test/go --seeds 20 -- lossy-counter
 //
 // The package avoids large imports, which would slow down every build. The directory "network" has
-// the node that needs them, and the directory "library" has a node that uses a library.
+// the node that needs them, the directory "library" has a node that uses a library, and the
+// directory "habits" has the node on which the simulator is compared with real processes.
 package main
 
 import (
@@ -32,7 +33,6 @@ var behaviors = map[string]func(*Node){
 	"constant-id":   constantID,
 	"unguarded-map": unguardedBroadcast,
 	"panic":         beforeEcho(writeToNilMap),
-	"missing-state": beforeEcho(func() { must(os.ReadFile("never-written.state")) }),
 	"deadlock":      deadlockedBroadcast,
 	"endless-retry": endlessRetry,
 	"origins":       origins,
@@ -50,6 +50,7 @@ var behaviors = map[string]func(*Node){
 	// Nodes on which the simulator must not give a verdict
 	"ids-from-tool":  idsFromProgram,
 	"optional-tool":  beforeEcho(startProgram),
+	"missing-state":  beforeEcho(func() { must(os.ReadFile("never-written.state")) }),
 	"spin-select":    beforeEcho(spinOnSelect),
 	"spin-gosched":   beforeEcho(spinOnGosched),
 	"spin-loop":      beforeEcho(spinInEmptyLoop),
@@ -76,7 +77,6 @@ var actions = map[string]func(){
 	"temporary-files":   useTemporaryFiles,
 	"signals":           awaitSignals,
 	"write-file":        func() { check(os.WriteFile(operand, nil, 0o644)) },
-	"write-in-home":     func() { check(os.WriteFile(os.Getenv("HOME")+"/"+operand, nil, 0o644)) },
 	"make-directories":  func() { check(os.MkdirAll(operand, 0o755)) },
 	"make-directory":    func() { check(os.Mkdir(operand, 0o755)) },
 	"create-new-file":   func() { must(os.OpenFile(operand, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)) },

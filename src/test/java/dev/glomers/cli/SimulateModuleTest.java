@@ -113,8 +113,9 @@ class SimulateModuleTest extends ModuleFixture {
 
   @Test
   @Tag("long")
-  void fileThatIsMissingNativelyTooExcusesNoCrash() throws IOException {
-    assertThat(outputWithStatus(1, simulate("missing-state", ECHO))).contains("never-written");
+  void crashAfterAFailedCallGetsNoVerdict() throws IOException {
+    assertThat(outputWithStatus(2, simulate("missing-state", ECHO)))
+        .contains("n0 exited by itself", "n0 could not find /tmp/never-written.state");
   }
 
   @Test

@@ -92,14 +92,21 @@ class GoRequestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "program, start a program",
-    "environment, list your environment variables",
-    "time-zone, load a time zone",
-    "link, make the system call path_symlink"
-  })
+  @CsvSource({"program, start a program", "environment, list your environment variables"})
   void impossibleRequestIsReported(String action, String refusal) throws IOException {
     assertThat(refusalOf(engine, action)).isEqualTo(refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "time-zone, could not load a time zone",
+    "link, could not make the system call path_symlink",
+    "file never-written.state, could not find /tmp/never-written.state"
+  })
+  void failedCallIsOnlyADoubt(String action, String doubt) throws IOException {
+    Step.Result result = perform(engine, action);
+    assertThat(result.doubt()).isEqualTo(doubt);
+    assertThat(result.refusal()).isEmpty();
   }
 
   @Test
@@ -149,7 +156,8 @@ class GoRequestsTest {
 
     assertThat(new String(perform(engine, "make-directory " + directory).stderr(), UTF_8))
         .contains("File exists");
-    assertThat(refusalOf(engine, "create-new-file " + file)).contains(file.toString());
+    assertThat(new String(perform(engine, "create-new-file " + file).stderr(), UTF_8))
+        .contains("File exists");
   }
 
   @Test
@@ -165,18 +173,6 @@ class GoRequestsTest {
     assertThat(refusalOf(engine, "write-file " + readOnly.resolve("node.log")))
         .isEqualTo("write to this machine's " + readOnly);
     assertThat(refusalOf(engine, "make-directories " + readOnly.resolve("logs"))).isNotEmpty();
-    assertThat(refusalOf(engine, "write-file " + directory)).isNotEmpty();
-  }
-
-  @Test
-  @Tag("long")
-  void homeDirectoryCountsOnlyForANodeThatAsksForIt(@TempDir Path home) throws IOException {
-    Files.createDirectory(home.resolve("only-at-home"));
-    try (Engine atHome = startEngineWith("HOME='" + home + "'", home)) {
-      assertThat(refusalOf(atHome, "write-in-home only-at-home/node.log")).isEmpty();
-      assertThat(refusalOf(atHome, "file only-at-home")).isEmpty();
-      assertThat(perform(atHome, "write-file only-at-home/node.log").value()).isOne();
-    }
   }
 
   @Test

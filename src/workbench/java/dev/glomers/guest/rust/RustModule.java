@@ -34,7 +34,7 @@ public final class RustModule implements WasmLanguage {
           "out of memory|memory allocation of \\d+ bytes failed|spawn .*thread.*WouldBlock");
 
   private static final Pattern MISSING_FEATURE =
-      Pattern.compile("failed to spawn thread|on this platform|kind: Unsupported");
+      Pattern.compile("failed to spawn thread|on this platform|on wasm|by WASI|kind: Unsupported");
 
   private final RustSymbols symbols;
   private final LanguageLimits limits;

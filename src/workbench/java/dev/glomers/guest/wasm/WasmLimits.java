@@ -127,6 +127,21 @@ final class WasmLimits {
   }
 
   /**
+   * Throws if a run has failed while a node had a doubt. The failure may then be a flaw of the
+   * simulator, which only imitates the machine.
+   *
+   * @param doubt the node's {@linkplain Step.Result#doubt doubt}
+   */
+  static void checkDoubt(String node, String doubt, List<Anomaly> anomalies) {
+    Optional<Anomaly> failure = anomalies.stream().filter(each -> !each.isWeakness()).findFirst();
+    if (!doubt.isEmpty() && failure.isPresent()) {
+      throw limit(
+          "the run failed (%s), but the simulator may be the cause, because %s %s"
+              .formatted(failure.get().evidence().summary(), node, Quotes.abbreviate(doubt)));
+    }
+  }
+
+  /**
    * Throws if IDs may have collided only because the node is a module. The engine cannot report
    * such a reason as a refusal, because the module asks the host for nothing.
    */

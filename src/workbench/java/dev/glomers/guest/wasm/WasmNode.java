@@ -43,6 +43,9 @@ final class WasmNode extends ProgramNode {
   /** The {@linkplain Step.Result#refusal refusal} that the latest step has reported. */
   private String refusal = "";
 
+  /** The {@linkplain Step.Result#doubt doubt} that the latest step has reported. */
+  private String doubt = "";
+
   /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
   private Incarnation guest;
 
@@ -109,6 +112,7 @@ final class WasmNode extends ProgramNode {
     // The watchdog may have ended the engine, so no other node may take a step before this check.
     WasmLimits.checkStep(id(), result, language);
     refusal = result.refusal();
+    doubt = result.doubt();
     guest.isInstantiated = !result.hasEnded();
     guest.observations.addReport(result.observations());
     if (request.stdin().length == 0 && result.stdout().length == 0) {
@@ -199,6 +203,7 @@ final class WasmNode extends ProgramNode {
   @Override
   public void requireFairRun(String workload, List<Anomaly> anomalies) {
     WasmLimits.checkRefusal(id(), refusal);
+    WasmLimits.checkDoubt(id(), doubt, anomalies);
     WasmLimits.checkDuplicateIds(workload, anomalies, language.limits());
     cluster
         .throttle()

@@ -36,12 +36,14 @@ const MAX_PROCESS_ID = 1 << 22;
 /** The descriptor with which GoRefusals.java reports the lookup of an environment variable. */
 const GETENV_DESCRIPTOR = -1;
 
+/** The descriptor with which GoRefusals.java reports that the guest loads a time zone. */
+const TIME_ZONE_DESCRIPTOR = -5;
+
 /** The other requests that GoRefusals.java reports, by descriptor. */
 const REFUSED_REQUESTS = new Map([
   [-2, "start a program"],
   [-3, "use the network"],
   [-4, "list the network interfaces"],
-  [-5, "load a time zone"],
   [-6, "make a system call that WASI lacks"],
   [-7, "list your environment variables"],
 ]);
@@ -114,6 +116,8 @@ function recordRefusal({ memory, refusals }, descriptor, stackPointer) {
   const request = REFUSED_REQUESTS.get(descriptor);
   if (request !== undefined) {
     refusals.add(request);
+  } else if (descriptor === TIME_ZONE_DESCRIPTOR) {
+    refusals.doubts.add("time zone", "could not load a time zone", true);
   } else if (descriptor === GETENV_DESCRIPTOR) {
     // The only argument is the name, a string.
     const address = argumentWord(memory, stackPointer, 0);

@@ -30,6 +30,7 @@ public final class Engine implements AutoCloseable {
           MAIN_SCRIPT,
           "byte-queue.mjs",
           "descriptors.mjs",
+          "doubts.mjs",
           "environment.mjs",
           "errno.mjs",
           "files.mjs",

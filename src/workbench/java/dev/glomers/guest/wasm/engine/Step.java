@@ -99,6 +99,8 @@ public final class Step {
    * @param detail the text of a trap, or the name of the responsible function; may be empty
    * @param refusal the first request that the engine has refused the node during this run, and that
    *     a native process would be granted, such as "start a program"; empty if there is none
+   * @param doubt the first reason why the node might fail this run only because it is simulated,
+   *     such as "could not create /tmp/logs/n0.log"; empty if there is none
    * @param observations the report of the language's adapter about the guest's threads; empty if
    *     there is none
    */
@@ -113,6 +115,7 @@ public final class Step {
       byte[] stderr,
       String detail,
       String refusal,
+      String doubt,
       String observations) {
     /** Returns the timeout of a waiting guest, or {@link #NO_TIMEOUT}. */
     public long timeoutNanos() {
@@ -141,6 +144,7 @@ public final class Step {
           /* stderr= */ readBytes(in),
           /* detail= */ readText(in),
           /* refusal= */ readText(in),
+          /* doubt= */ readText(in),
           /* observations= */ readText(in));
     }
 
@@ -156,7 +160,7 @@ public final class Step {
 
     /** Stands for a step that the engine's watchdog has ended. */
     static Result spinningIn(String function) {
-      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "", "");
+      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "", "", "");
     }
   }
 }

@@ -8,6 +8,7 @@
 //   threads.mjs      schedules the threads of that instance, if its module has any
 //   wasi.mjs         answers the system calls of that instance
 //   refusals.mjs     records the requests that only a simulated node is refused
+//   doubts.mjs       records why a node might fail only because it is simulated
 //   language.mjs     loads the code that depends on the module's language
 //   watchdog.mjs     ends the engine if a step does not end
 //

@@ -2,8 +2,11 @@
 
 import { language } from "./language.mjs";
 
-/** A guest's working directory, which is also its home directory. */
+/** A guest's working directory. A real node also starts in the directory for temporary files. */
 export const GUEST_DIRECTORY = "/tmp";
+
+/** Stands for the user's home directory, whose real name would make a run unrepeatable. */
+export const HOME_DIRECTORY = "/glomers-home";
 
 /** An empty directory for the files of a node, which stands for no directory of the host. */
 export const DATA_DIRECTORY = "/glomers-data";
@@ -19,7 +22,7 @@ const passedVariables = (process.env.GLOMERS_PASS_ENV ?? "")
  * process has, and for the directory that Glomers gives to every real process.
  */
 export const GUEST_ENVIRONMENT = new Map([
-  ["HOME", GUEST_DIRECTORY],
+  ["HOME", HOME_DIRECTORY],
   ["PWD", GUEST_DIRECTORY],
   ["TMPDIR", GUEST_DIRECTORY],
   ["PATH", "/usr/bin:/bin"],

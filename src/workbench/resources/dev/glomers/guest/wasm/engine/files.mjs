@@ -76,8 +76,8 @@ class RandomDevice extends NullDevice {
 }
 
 /**
- * A tree of files, addressed by normalized absolute paths. A node may create a file in any
- * directory that the host has. That directory then appears in the tree, without the host's files.
+ * A tree of files, addressed by normalized absolute paths. A directory of the host enters the tree
+ * when the node first names it, but without the host's files.
  */
 export class FileSystem {
   /** @type {Map<string, Inode>} */
@@ -85,7 +85,7 @@ export class FileSystem {
   #createdCount = 0;
   #refusals;
 
-  /** @param {Refusals} refusals learns of each file that the node misses or creates */
+  /** @param {Refusals} refusals learns of each file that the node misses, creates or removes */
   constructor(refusals) {
     this.#refusals = refusals;
     ["/", GUEST_DIRECTORY, "/etc"].forEach((path) => this.#add(path, Inode, true));
@@ -104,7 +104,7 @@ export class FileSystem {
 
   /** @param {string} path */
   get(path) {
-    const inode = this.#inodes.get(path);
+    const inode = this.#find(path);
     if (inode === undefined) {
       this.#refusals.addMissingFile(path);
     }
@@ -118,10 +118,21 @@ export class FileSystem {
    * @returns {Inode}
    */
   create(path, isDirectory) {
-    failUnless(!this.has(path), Errno.EXIST);
-    this.#createParentOf(path);
-    this.#refusals.addCreatedFile(path, isDirectory);
+    failUnless(this.#find(path) === undefined, Errno.EXIST);
+    this.#prepareCreation(path, isDirectory);
     return this.#add(path, Inode, isDirectory);
+  }
+
+  /**
+   * Adds an empty file in place of the host's file, if there is one. This suits a call that needs
+   * the file to exist but does not read it, as when a node appends to the log of an earlier run.
+   *
+   * @param {string} path
+   */
+  takeOver(path) {
+    if (this.#find(path) === undefined && this.#refusals.findOnHost(path) !== undefined) {
+      this.create(path, false);
+    }
   }
 
   /**
@@ -143,6 +154,7 @@ export class FileSystem {
     const isExpectedKind = this.get(path).isDirectory === isDirectory;
     failUnless(isExpectedKind, isDirectory ? Errno.NOTDIR : Errno.ISDIR);
     failUnless(this.list(path).length === 0, Errno.NOTEMPTY);
+    this.#refusals.removedPaths.add(path);
     this.#inodes.delete(path);
   }
 
@@ -156,8 +168,8 @@ export class FileSystem {
     if (from !== to && this.has(to)) {
       this.remove(to, isDirectory);
     }
-    this.#createParentOf(to);
-    this.#refusals.addCreatedFile(to, isDirectory);
+    this.#prepareCreation(to, isDirectory);
+    this.#refusals.removedPaths.add(from);
     for (const [path, inode] of [...this.#inodes]) {
       if (path === from || path.startsWith(from + "/")) {
         this.#inodes.delete(path);
@@ -173,11 +185,25 @@ export class FileSystem {
     return inode;
   }
 
-  /** @param {string} path */
-  #createParentOf(path) {
-    const parent = posix.dirname(path);
-    failUnless(this.has(parent) || this.#refusals.findOnHost(parent) !== undefined, Errno.NOENT);
-    failUnless((this.#inodes.get(parent) ?? this.create(parent, true)).isDirectory, Errno.NOTDIR);
+  /** @type {(path: string) => Inode | undefined} */
+  #find(path) {
+    if (!this.has(path) && this.#refusals.isDirectoryOnHost(path)) {
+      this.#find(posix.dirname(path));
+      this.#add(path, Inode, true);
+    }
+    return this.#inodes.get(path);
+  }
+
+  /** @type {(path: string, isDirectory: boolean) => void} */
+  #prepareCreation(path, isDirectory) {
+    const parent = this.#find(posix.dirname(path));
+    if (parent === undefined) {
+      // A node that overlooks this error may later miss the data that it has written.
+      this.#refusals.doubts.add(path, `could not create ${path}`, false);
+    }
+    failUnless(parent !== undefined, Errno.NOENT);
+    failUnless(parent.isDirectory, Errno.NOTDIR);
+    this.#refusals.addCreatedFile(path, isDirectory);
   }
 
   /** Returns the files and directories that have a path. */

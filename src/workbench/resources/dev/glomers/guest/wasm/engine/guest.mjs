@@ -252,6 +252,8 @@ export class Guest {
     const tookTooLong = isWaiting(reason) && this.#elapsedNanos >= MAX_STEP_NANOS;
     const fromAdapter = this.hooks.onStepEnd?.();
     const sizeMib = this.exports.memory === undefined ? 0 : this.memory.buffer.byteLength >>> 20;
+    const stdout = this.stdout.take(this.stdout.length);
+    this.refusals.doubts.onStepEnd(reason, stdout);
     return this.#suspension.endStep({
       outcome: tookTooLong ? Outcome.SPINS : reason.outcome,
       value: reason.value,
@@ -259,9 +261,10 @@ export class Guest {
       elapsedNanos: this.#elapsedNanos,
       preemptionCount: this.threads?.preemptionCount ?? fromAdapter?.preemptionCount ?? 0,
       memoryMib: Math.max(0, sizeMib - (this.threads?.unusedStacksMib ?? 0)),
-      stdout: this.stdout.take(this.stdout.length),
+      stdout,
       stderr: this.stderr.take(this.stderr.length),
       refusal: this.refusals.first,
+      doubt: this.refusals.doubts.first,
       observations: fromAdapter?.observations ?? "",
     });
   }

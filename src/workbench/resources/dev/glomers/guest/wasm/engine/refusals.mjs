@@ -4,12 +4,23 @@
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { dirname } from "node:path";
-import { GUEST_DIRECTORY, GUEST_ENVIRONMENT, GUEST_FILES } from "./environment.mjs";
+import { Doubts } from "./doubts.mjs";
+import { GUEST_DIRECTORY, GUEST_ENVIRONMENT, GUEST_FILES, HOME_DIRECTORY } from "./environment.mjs";
 
 const IN_GUEST_DIRECTORY = new RegExp(`^${GUEST_DIRECTORY}(?=/)`);
 
 /** The host's paths whose contents no node needs, or for which a guest has a substitute. */
 const DISPENSABLE_PATHS = [GUEST_DIRECTORY, tmpdir(), "/dev", ...GUEST_FILES.keys()];
+
+/**
+ * The files that describe the machine. Libraries read them to label a log or an ID, and go on
+ * without them. A guest that misses such a file is therefore refused nothing, and only has a doubt.
+ */
+const SYSTEM_FILE =
+  /^\/(?:proc\/|sys\/|etc\/(?:passwd|group|hostname|machine-id|os-release|localtime|timezone)$)/;
+
+/** The system files that may differ between nodes, so that a node's IDs may depend on them. */
+const CHANGING_FILE = /^\/proc\/(?!self\/(?:cpuset|cgroup|mountinfo)$)/;
 
 /**
  * Runtimes and logging libraries read these variables by themselves, to format a log or a stack
@@ -27,8 +38,15 @@ export class Refusals {
    */
   #descriptions = new Map();
 
-  /** The directories of the host for which the guest's directory may stand. */
-  #hostDirectories = new Set([GUEST_DIRECTORY, tmpdir()]);
+  /** The lesser differences from a native process, which concern only a run that fails. */
+  doubts = new Doubts();
+
+  /**
+   * The paths that the node has removed. A native process would not find the host's version either.
+   *
+   * @type {Set<string>}
+   */
+  removedPaths = new Set();
 
   /** Returns the first refused request, in words that follow "tried to", or "" if there is none. */
   get first() {
@@ -46,21 +64,30 @@ export class Refusals {
    * @param {string} path
    */
   findOnHost(path) {
-    return [...this.#hostDirectories]
-      .map((directory) => path.replace(IN_GUEST_DIRECTORY, () => directory))
-      .find(existsSync);
+    const candidates = isWithin(path, HOME_DIRECTORY)
+      ? [homedir() + path.slice(HOME_DIRECTORY.length)]
+      : [path, path.replace(IN_GUEST_DIRECTORY, tmpdir)];
+    return this.removedPaths.has(path) ? undefined : candidates.find(existsSync);
+  }
+
+  /** @param {string} path */
+  isDirectoryOnHost(path) {
+    const hostPath = this.findOnHost(path);
+    return hostPath !== undefined && existsSync(`${hostPath}/.`);
   }
 
   /**
-   * Records the lookup of a file that the guest lacks, if a native process would find that file. A
-   * node that merely looks for its own state after a start is therefore refused nothing.
+   * Records the lookup of a file that the guest lacks. If the host lacks it too, the lookup is only
+   * a doubt: a native process might have computed another path, such as that of its source.
    *
    * @param {string} path
    */
   addMissingFile(path) {
     const hostPath = this.findOnHost(path);
     if (hostPath !== undefined) {
-      this.#descriptions.set(path, `use this machine's file ${hostPath}`);
+      this.#addHiddenFile(path, hostPath);
+    } else if (!this.removedPaths.has(path)) {
+      this.doubts.add(path, `could not find ${path}`, true);
     }
   }
 
@@ -72,45 +99,67 @@ export class Refusals {
    */
   addRead(path) {
     const hostPath = this.findOnHost(path);
-    if (hostPath && !DISPENSABLE_PATHS.some((each) => `${hostPath}/`.startsWith(`${each}/`))) {
-      this.add(`use this machine's file ${hostPath}`);
+    if (hostPath && !DISPENSABLE_PATHS.some((each) => isWithin(hostPath, each))) {
+      this.#addHiddenFile(`read ${path}`, hostPath);
+    }
+  }
+
+  /**
+   * Records that a directory looks empty to the node, if the host has its own version of it.
+   *
+   * @param {string} path
+   */
+  addEmptyListing(path) {
+    if (path !== GUEST_DIRECTORY && this.isDirectoryOnHost(path)) {
+      this.addMissingFile(path);
+    }
+  }
+
+  /** @type {(subject: string, hostPath: string) => void} */
+  #addHiddenFile(subject, hostPath) {
+    if (SYSTEM_FILE.test(hostPath)) {
+      this.doubts.add(hostPath, `could not read ${hostPath}`, !CHANGING_FILE.test(hostPath));
+    } else {
+      this.#descriptions.set(subject, `use this machine's file ${hostPath}`);
     }
   }
 
   /**
    * Records the creation of a file, if a native process might fail to write that file. An earlier
-   * lookup of the file no longer counts: the file is evidently the node's own, and a native run has
-   * left the copy on the host.
+   * lookup of the file or listing of its directory no longer counts: both are evidently the node's
+   * own, and a native run has left their copies on the host.
    *
    * @param {string} path
    * @param {boolean} isDirectory
    */
   addCreatedFile(path, isDirectory) {
     this.#descriptions.delete(path);
+    this.#descriptions.delete(dirname(path));
+    this.doubts.remove(path);
     const existing = this.findOnHost(path);
     const written = existing ?? this.findOnHost(dirname(path));
-    const isPresentDirectory = isDirectory && existing && statSync(existing).isDirectory();
-    if (written && !isPresentDirectory && !isWritable(written, isDirectory || !existing)) {
+    if (written && !isWritable(written, isDirectory || !existing)) {
       this.add(`write to this machine's ${written}`);
     }
   }
 
   /**
-   * Records the lookup of an environment variable, if only a native process would find it. Once a
-   * node knows its home, any of its paths may be meant to lead there.
+   * Records the lookup of an environment variable, if only a native process would find it.
    *
    * @param {string} name
    */
   addVariable(name) {
-    if (name === "HOME") {
-      this.#hostDirectories.add(homedir());
-    }
     const isHidden = Object.hasOwn(process.env, name) && !GUEST_ENVIRONMENT.has(name);
     if (isHidden && !INCIDENTAL_VARIABLE.test(name)) {
       const cure = `GLOMERS_PASS_ENV=${name} passes it`;
       this.#descriptions.set(`$${name}`, `read your environment variable ${name} (${cure})`);
     }
   }
+}
+
+/** @type {(path: string, directory: string) => boolean} */
+function isWithin(path, directory) {
+  return `${path}/`.startsWith(`${directory}/`);
 }
 
 /**

@@ -159,6 +159,9 @@ export class FileCalls extends WasiCalls {
       entry.writeUInt8(fileTypeOf(inode), 20);
       return entry;
     });
+    if (entries.length === 0) {
+      this.guest.refusals.addEmptyListing(path);
+    }
     const page = Buffer.concat(entries.slice(Number(cookie))).subarray(0, length);
     this.memory.bytes(out, length).set(page);
     this.memory.setU32(sizeOut, page.length);

@@ -24,10 +24,10 @@ export class PathCalls extends WasiCalls {
     if (rights & RIGHTS_TO_READ && !isLog) {
       this.guest.refusals.addRead(path);
     }
-    if (openFlags & OpenFlag.EXCLUSIVE && this.guest.refusals.findOnHost(path) === path) {
-      this.guest.refusals.add(`create this machine's file ${path} anew`);
-    }
     const stream = this.#standardStreamAt(path);
+    if (!stream && (!(rights & RIGHTS_TO_READ) || openFlags & OpenFlag.EXCLUSIVE)) {
+      this.files.takeOver(path);
+    }
     const open = stream
       ? { stream, flags }
       : { inode: this.#findOrCreate(path, openFlags), path, position: 0, flags };
@@ -43,8 +43,6 @@ export class PathCalls extends WasiCalls {
   path_create_directory(fd, name, length) {
     const path = this.#resolve(fd, name, length);
     this.files.create(path, true).modifiedNanos = this.guest.wallClockNanos;
-    // A directory of the host enters the tree, but a real process would not have created it.
-    failUnless(this.guest.refusals.findOnHost(path) !== path, Errno.EXIST);
   }
 
   /** @type {(fd: number, name: number, length: number) => number} */
@@ -60,7 +58,9 @@ export class PathCalls extends WasiCalls {
 
   /** @type {(fd: number, name: number, length: number) => void} */
   path_unlink_file(fd, name, length) {
-    this.files.remove(this.#resolve(fd, name, length), false);
+    const path = this.#resolve(fd, name, length);
+    this.files.takeOver(path);
+    this.files.remove(path, false);
   }
 
   /**
@@ -89,6 +89,7 @@ export class PathCalls extends WasiCalls {
     const creates = isNew && (openFlags & OpenFlag.CREATE) !== 0;
     const inode = creates ? this.files.create(path, false) : this.files.get(path);
     failUnless(inode.isDirectory || (openFlags & OpenFlag.DIRECTORY) === 0, Errno.NOTDIR);
+    failUnless(!inode.isDirectory || (openFlags & OpenFlag.CREATE) === 0, Errno.ISDIR);
     if (creates || openFlags & OpenFlag.TRUNCATE) {
       inode.resize(0);
       inode.modifiedNanos = this.guest.wallClockNanos;

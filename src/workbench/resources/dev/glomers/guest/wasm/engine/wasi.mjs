@@ -1,6 +1,6 @@
 // The system calls of WASI preview 1, through which a guest sees the simulation. Three classes
-// implement them. Any other call, such as one for sockets, fails with ENOSYS and counts as a
-// refusal. The specification defines the layout of each structure:
+// implement them. Any other call, such as one for symbolic links, fails with ENOSYS and raises a
+// doubt. The specification defines the layout of each structure:
 // https://github.com/WebAssembly/WASI/blob/wasi-0.1/preview1/docs.md
 
 import { Descriptors } from "./descriptors.mjs";
@@ -31,7 +31,7 @@ export function wasiImports(guest, suspendable) {
   ];
   const imports = WebAssembly.Module.imports(guest.program.module).map(({ name }) => {
     const refuse = () => {
-      guest.refusals.add(`make the system call ${name}`);
+      guest.refusals.doubts.add(name, `could not make the system call ${name}`, true);
       return Errno.NOSYS;
     };
     const provider = providers.find((each) => typeof Reflect.get(each, name) === "function");

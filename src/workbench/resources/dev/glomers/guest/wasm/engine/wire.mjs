@@ -28,6 +28,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {Uint8Array} stdout
  * @property {Uint8Array} stderr
  * @property {string} refusal
+ * @property {string} doubt
  * @property {string} observations
  *
  * @typedef {StepEnd & StepEffects} StepResult
@@ -111,7 +112,7 @@ function readExactly(length) {
 
 /** @param {StepResult} result */
 export function writeResult(result) {
-  const texts = [result.detail ?? "", result.refusal, result.observations];
+  const texts = [result.detail ?? "", result.refusal, result.doubt, result.observations];
   const arrays = [result.stdout, result.stderr, ...texts.map(bytesOf)];
   const length = arrays.reduce((sum, bytes) => sum + 4 + bytes.length, RESULT_HEADER_BYTES);
   const message = Buffer.allocUnsafe(length);
