@@ -5,6 +5,8 @@ import static dev.glomers.guest.wasm.binary.Opcodes.DROP;
 import static dev.glomers.guest.wasm.binary.Opcodes.END;
 import static dev.glomers.guest.wasm.binary.Opcodes.GLOBAL_GET;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_CONST;
+import static dev.glomers.guest.wasm.binary.Opcodes.I64_CONST;
+import static dev.glomers.guest.wasm.binary.Opcodes.I64_STORE;
 import static dev.glomers.guest.wasm.binary.Opcodes.LOCAL_GET;
 
 import dev.glomers.guest.wasm.binary.ByteOutput;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Edits three functions of Rust's library, if a module has them under their usual names. {@code
+ * Edits four functions of Rust's library, if a module has them under their usual names. {@code
  * adapter.mjs} is the counterpart of these edits.
  */
 final class RustEdits {
@@ -25,6 +27,12 @@ final class RustEdits {
   private static final int GETENV_DESCRIPTOR = -1;
   private static final int ENVIRON_DESCRIPTOR = -2;
 
+  /** The C string "/tmp", which is the engine's working directory, as a little-endian number. */
+  private static final long WORKING_DIRECTORY = 0x706d742fL;
+
+  /** An address that holds nothing before {@code main} starts, in either layout of the memory. */
+  private static final int SCRATCH_ADDRESS = 16;
+
   private RustEdits() {}
 
   static void applyTo(WasmBinary module) {
@@ -32,6 +40,7 @@ final class RustEdits {
         .filter(function -> PROCESS_ID.matcher(function.name()).matches())
         .findFirst()
         .ifPresent(function -> returnProcessId(module, function));
+    module.function("chdir").ifPresent(chdir -> enterWorkingDirectory(module, chdir));
     // A run has no verdict if the node has missed one of the user's variables.
     reportCalls(module, "getenv", GETENV_DESCRIPTOR, LOCAL_GET);
     reportCalls(module, "__wasilibc_get_environ", ENVIRON_DESCRIPTOR, I32_CONST);
@@ -42,6 +51,14 @@ final class RustEdits {
     int global = module.addExportedGlobal("glomers.process_id");
     function.setInstructions(
         new ByteOutput().bytes(GLOBAL_GET).unsigned(global).bytes(END).toByteArray());
+  }
+
+  /** WASI's C library ignores {@code PWD}, and would start the node in the root directory. */
+  private static void enterWorkingDirectory(WasmBinary module, WasmFunction chdir) {
+    ByteOutput call = new ByteOutput().bytes(I32_CONST, SCRATCH_ADDRESS, I64_CONST);
+    call.signed(WORKING_DIRECTORY).bytes(I64_STORE, 0, 0, I32_CONST, SCRATCH_ADDRESS);
+    call.bytes(CALL).unsigned(module.indexOf(chdir)).bytes(DROP);
+    module.function("__main_void").ifPresent(main -> main.insert(0, call));
   }
 
   /**

@@ -29,6 +29,9 @@ for argument; do
   esac
 done
 
+# RustEdits.java calls this function to give the node its working directory.
+set -- "$@" -Clink-arg=--export=chdir
+
 # Stable rustc tells a crate that the target has atomic instructions only if RUSTC_BOOTSTRAP names
 # that crate. The two crates below otherwise assume that a sleeping thread cannot be woken.
 case "$CARGO_CRATE_NAME $CARGO_PKG_VERSION" in
