@@ -35,7 +35,9 @@ class ScriptTrialTest {
     "echo >main.py; echo \"Error in $0\" >&2; exit 1, false, false, Error in script",
     "touch trace.txt; exit 1, true, false, ''",
     "touch debug.log, true, false, ''",
-    "echo >main.py; SERVE, true, false, ''"
+    "echo >main.py; SERVE, true, false, ''",
+    "test ! -d .templates || touch new.py, false, true, ''",
+    "test ! -d .templates || exec touch new.py; SERVE, true, false, ''"
   })
   void resultSaysWhatTheScriptHasDoneInTheCopy(
       String commands, boolean isSafe, boolean isTool, String stderr) throws IOException {

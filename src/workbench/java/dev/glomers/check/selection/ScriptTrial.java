@@ -41,15 +41,30 @@ final class ScriptTrial implements Trace {
 
   private ScriptTrial() {}
 
+  /**
+   * A hidden directory may hold a whole environment, so the first copy has none. It may also hold a
+   * generator's templates, so a script that has not answered {@code init} starts again with them.
+   */
   static TrialResult run(Path root, UserProgram script) throws IOException {
+    List<Path> all = ProjectFiles.filesToCopy(root).files();
+    List<Path> visible =
+        all.stream().filter(file -> !("/" + root.relativize(file)).matches(".*/[.].*/.*")).toList();
+    ScriptTrial trial = new ScriptTrial();
+    TrialResult result = trial.runInCopy(root, visible, script);
+    return trial.hasAnsweredInit || visible.equals(all)
+        ? result
+        : trial.runInCopy(root, all, script);
+  }
+
+  private TrialResult runInCopy(Path root, List<Path> files, UserProgram script)
+      throws IOException {
     try (CleanupScope scope = CleanupScope.open()) {
       // The copy has a parent, so that a write beside the project is noticed too.
       Path parent = scope.newDirectory();
       Path copy = parent.resolve(String.valueOf(root.getFileName()));
-      copyProject(root, copy);
+      copyProject(root, files, copy);
       Path file = copy.resolve(root.relativize(script.path().toAbsolutePath().normalize()));
       FileSnapshot before = ProjectFiles.filesToCopy(parent);
-      ScriptTrial trial = new ScriptTrial();
       Run run;
       try (RealProcesses nodes =
           RealProcesses.build(new UserProgram(file, script.kind(), null, List.of()))) {
@@ -57,7 +72,7 @@ final class ScriptTrial implements Trace {
             nodes
                 .runner(
                     simulation -> simulation.limitingMainPhase(Duration.ZERO), StderrFilter.NONE)
-                .run(ONLY_INIT, /* seed= */ 1, trial);
+                .run(ONLY_INIT, /* seed= */ 1, this);
       } catch (UserError cannotStart) {
         return TrialResult.SAFE; // The script's test reports the cause, with the user's own path.
       }
@@ -69,7 +84,7 @@ final class ScriptTrial implements Trace {
               .map(Exited.class::cast)
               .findFirst();
       boolean isTool = !written.isEmpty() && exit.isPresent() && exit.get().exitStatus() == 0;
-      if (trial.hasAnsweredInit || (!isTool && Collections.disjoint(written, before.files()))) {
+      if (hasAnsweredInit || (!isTool && Collections.disjoint(written, before.files()))) {
         return TrialResult.SAFE;
       }
       String end =
@@ -79,8 +94,8 @@ final class ScriptTrial implements Trace {
     }
   }
 
-  private static void copyProject(Path root, Path copy) throws IOException {
-    for (Path file : ProjectFiles.filesToCopy(root).files()) {
+  private static void copyProject(Path root, List<Path> files, Path copy) throws IOException {
+    for (Path file : files) {
       Path target = copy.resolve(root.relativize(file));
       Files.createDirectories(target.getParent());
       boolean isSmallOrScript = Files.size(file) <= MAX_COPIED_BYTES || Files.isExecutable(file);
