@@ -145,6 +145,24 @@ class RivalsTest {
     assertThat(statusOf("1")).isEqualTo(ExitStatus.OK);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "template, SYNTAX, echo, OK",
+    "cmd/skeleton, dies:1, node, OK",
+    "tools/load, LIBRARY, echo, OK",
+    "examples/node, solves:1 BUG, echo, ERROR",
+    "examples/echo, SYNTAX, echo-old, ERROR",
+    "example/node, SYNTAX, example/echo-old, ERROR",
+    "node, SYNTAX, echo, ERROR"
+  })
+  void programThatAnswersNothingIsNoRivalIfItsPathCallsItALeftover(
+      String path, String words, String pathOfCorrectNode, ExitStatus expected) throws IOException {
+    machine.writeGoNode(path, "echo_ok " + words);
+    machine.writeGoNode(pathOfCorrectNode, "solves:1");
+
+    assertThat(statusOf("1")).isEqualTo(expected);
+  }
+
   @Test
   void projectWithOneProgramForEachChallengeTestsNoOther() throws IOException {
     machine.writeGoNode("echo", "solves:1 BUG");

@@ -33,6 +33,10 @@ class ProgramNamesTest {
     "4-pn-counter, ''",
     "txn_list_append.py, ''",
     "kafka-lin-kv, 5",
+    "maelstromecho, 1",
+    "Kafkalog, 5",
+    "pncounter, ''",
+    "encounter, ''",
     "step1, ''",
     "3rd-party/v2, ''"
   })
@@ -57,6 +61,13 @@ class ProgramNamesTest {
     "5, 10-kafka 8-kafka 9-kafka, 5a=8-kafka 5b=9-kafka 5c=10-kafka",
     "3, broadcast2.py broadcast.py, 3a=broadcast.py 3b=broadcast2.py",
     "3, multi multi-ft multi-draft, 3b=multi 3c=multi-ft",
+    "3, single-node multinode, 3a=single-node 3b=multinode",
+    "3, faulttolerant multibroadcast singlenode, 3a=singlenode 3b=multibroadcast 3c=faulttolerant",
+    "6, readcommitted ReaduncommittedTxn, 6b=ReaduncommittedTxn 6c=readcommitted",
+    "6, multinode-txn txn, 6a=txn",
+    "3, efficiency-2 efficiency-1, 3d=efficiency-1 3e=efficiency-2",
+    "6, read-commited read-uncommited, 6b=read-uncommited 6c=read-commited",
+    "3, default, 3a=default",
     "4, counter-with-crdt counter, 4=counter"
   })
   void eachPartGetsTheProgramWhoseNameFitsBest(String challenge, String paths, String expected) {

@@ -3,6 +3,8 @@ package dev.glomers.session.project;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.session.course.Course;
@@ -251,6 +253,46 @@ class ProjectTest {
 
     assertThat(search.nodes()).extracting(UserProgram::shortName).containsExactly("Node.java");
     assertThat(search.tools()).extracting(this::describe).containsExactly("--go echo.go");
+  }
+
+  @Test
+  void goFileThatLacksItsModuleIsANodeOnlyIfItIsAloneOrNamedForAChallenge() throws IOException {
+    String node = GO_MAIN + "import \"github.com/jepsen-io/maelstrom/demo/go\"";
+    write("notes/start.go", node);
+    assertThat(nodes()).containsExactly("--go notes/start.go");
+
+    write("echo/go.mod", "module echo");
+    write("echo/main.go", node);
+    write("kafka/main.go", node);
+    write("plain/main.go", GO_MAIN + "// in_reply_to");
+    assertThat(nodes()).containsExactly("--go echo", "--go kafka/main.go", "--go plain/main.go");
+  }
+
+  @Test
+  @Requires(Tool.RUST)
+  void rustBinaryGetsNoCreditForCodeThatItCannotUse() throws IOException {
+    write("Cargo.toml", "[package]\nname = \"nodes\"\nversion = \"0.1.0\"\nedition = \"2021\"");
+    write("src/lib.rs", "pub struct Body { in_reply_to: u64 }");
+    write("src/main.rs", "fn main() { println!(\"Hello, world!\"); }");
+    write("src/bin/echo.rs", "enum Payload { EchoOk }");
+    write("src/bin/version.rs", "fn main() { println!(\"{}\", nodes::VERSION); }");
+    assertThat(nodes()).containsExactly("--cargo  echo");
+
+    write("src/lib.rs", "pub enum Payload { TopologyOk }");
+    write("src/bin/version.rs", "use std::env;\nfn main() { std::process::exit(env::args()); }");
+    write("src/bin/gossip.rs", "fn main() { nodes::run() }");
+    assertThat(nodes()).containsExactlyInAnyOrder("--cargo  echo", "--cargo  gossip");
+  }
+
+  @Test
+  void environmentOfAnyNameHoldsNoSources() throws IOException {
+    write("py312/lib/python3.12/site-packages/module.py", "");
+    write("miniforge/conda-meta/history", "");
+    write("miniforge/bin/tool", "");
+    Path script = write("echo.py", "");
+
+    assertThat(sources()).containsExactly(script);
+    assertThat(ProjectFiles.filesToCopy(root).files()).containsExactly(script);
   }
 
   @Test

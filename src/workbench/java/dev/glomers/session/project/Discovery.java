@@ -116,10 +116,22 @@ public final class Discovery {
       boolean usesSource = probe.answered().isEmpty() && !mentioned.isEmpty();
       probes.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
       // A quiet script that nothing imports may be a node that has lost its call of main().
-      if (result.isEmpty() && search.isImportedByAnotherScript(node)) {
+      if ((result.isEmpty() && search.isImportedByAnotherScript(node)) || isLeftover(node)) {
         markAsTool(node);
       }
     }
+  }
+
+  /**
+   * Returns whether a probed program is a template or a tool. Such a program behaves like a broken
+   * node, so only its path tells. A word that all paths have, as in {@code com/example}, tells
+   * nothing.
+   */
+  private boolean isLeftover(UserProgram node) {
+    return probeOf(node).answered().isEmpty()
+        && !names.namesAnyChallenge(node)
+        && names.namesTemplateOrTool(node)
+        && !nodes.stream().allMatch(names::namesTemplateOrTool);
   }
 
   /** Returns the guessed programs by the numbers of their parts. */

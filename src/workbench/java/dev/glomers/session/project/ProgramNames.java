@@ -35,8 +35,21 @@ record ProgramNames(Path root) {
   private static final Pattern OTHER_WORKLOAD =
       Pattern.compile("\\b(pn ?counter|g ?set|list append|datomic)\\b");
 
-  /** Splits a path into words and numbers, also where lowercase changes to uppercase. */
-  private static final Pattern WORD = Pattern.compile("[1-9]\\d*|[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
+  /** Matches a word for a template or a tool. A node for unique IDs may be called a generator. */
+  private static final String TEMPLATE_OR_TOOL =
+      "(template|skeleton|boilerplate|scaffold|stub|sample|example|playground|tool|bench(mark)?|harness)s?";
+
+  /** Matches a word that people join to others without a separator, as in {@code multinode}. */
+  private static final String JOINED_WORD =
+      "(?i:single|multi|node|fault|tolerant|efficient|read|(un)?committed|grow|only|echo|broadcast|counter|kafka|log|txn|server|maelstrom)";
+
+  /**
+   * Splits a path into words and numbers, also where lowercase changes to uppercase. A run of
+   * letters is split only if all its words are known, so {@code default} contains no {@code fault}.
+   */
+  private static final Pattern WORD =
+      Pattern.compile(
+          "%s(?=%1$s+(?![a-z]))|[1-9]\\d*|[A-Z]?[a-z]+|[A-Z]+(?![a-z])".formatted(JOINED_WORD));
 
   /** Matches the letters of one part or of several, as in {@code 6bc}. */
   private static final Pattern PART_LETTERS = Pattern.compile("a?b?c?d?e?");
@@ -78,6 +91,10 @@ record ProgramNames(Path root) {
   /** Returns whether a path names a workload beyond the challenges, such as {@code pn-counter}. */
   boolean namesOtherWorkload(UserProgram program) {
     return OTHER_WORKLOAD.matcher(String.join(" ", wordsOf(nameOf(program)))).find();
+  }
+
+  boolean namesTemplateOrTool(UserProgram program) {
+    return wordsOf(nameOf(program)).stream().anyMatch(word -> word.matches(TEMPLATE_OR_TOOL));
   }
 
   boolean namesAnyChallenge(UserProgram program) {
@@ -177,8 +194,14 @@ record ProgramNames(Path root) {
         wordsOf(lesson.title()).stream()
             .filter(
                 word -> !lessons.stream().allMatch(each -> wordsOf(each.title()).contains(word)))
-            .filter(words::contains)
+            .filter(word -> !NEUTRAL_WORD.matcher(word).matches())
+            .filter(word -> words.stream().anyMatch(each -> stemOf(each).equals(stemOf(word))))
             .count();
+  }
+
+  /** A word of a title has other forms and spellings, such as "efficiency" or "commited". */
+  private static String stemOf(String word) {
+    return word.substring(0, Math.min(word.length(), 5));
   }
 
   private String nameOf(UserProgram program) {

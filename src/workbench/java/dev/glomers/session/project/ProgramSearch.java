@@ -52,6 +52,14 @@ public final class ProgramSearch {
       Pattern.compile(
           "(?i)stdin\\b(?!=|[.]write)|System[.]in\\b|read_?l(ine|n)|input\\(|maelstrom");
 
+  /** Matches an import that Go resolves only in a module. */
+  private static final Pattern GO_DEPENDENCY = Pattern.compile("\"github[.]com/");
+
+  /** Matches Rust code that declares a module, or that may use more than the standard library. */
+  private static final Pattern RUST_DEPENDENCY =
+      Pattern.compile(
+          "\\b(mod|extern|include)\\b|(?<!\\w::)\\b(?!(std|env|fs|io|process)::)\\w+::");
+
   /** A program that only calls the project's library has at most this many lines of its own. */
   private static final int MAX_LINES_OF_WRAPPER = 30;
 
@@ -180,7 +188,10 @@ public final class ProgramSearch {
     for (Path path : programs) {
       UserProgram program = programAt(path, Kind.GO, null);
       // In a project of another language, a Go file without a module is a sample or a leftover.
-      if (!GoPackages.isInModule(path) && hasFile("pom.xml|build.gradle(.kts)?|Cargo.toml")) {
+      // Beside Go modules, so is a file that cannot be built, unless it is named for a challenge.
+      boolean mayBeStray = !names.namesAnyChallenge(program) && contains(path, GO_DEPENDENCY);
+      String manifests = "pom.xml|build.gradle(.kts)?|Cargo.toml" + (mayBeStray ? "|go.mod" : "");
+      if (!GoPackages.isInModule(path) && hasFile(manifests)) {
         tools.add(program);
         continue;
       }
@@ -208,14 +219,21 @@ public final class ProgramSearch {
     for (Binary binary : binaries) {
       Path crate = binary.manifest().resolveSibling("");
       UserProgram program = programAt(crate, Kind.CARGO, binary.name());
-      add(program, binaries.size(), List.of(binary.mainFile()), () -> rustFilesIn(crate));
+      add(program, binaries.size(), List.of(binary.mainFile()), () -> filesOf(binary, binaries));
     }
   }
 
-  private List<Path> rustFilesIn(Path crate) {
-    return files.stream()
-        .filter(file -> file.startsWith(crate) && file.toString().endsWith(".rs"))
-        .toList();
+  /**
+   * Returns the files that a binary may use. Those of its crate count only if it has a dependency,
+   * unlike the {@code main.rs} of {@code cargo new}, and the other binaries never count.
+   */
+  private List<Path> filesOf(Binary binary, Set<Binary> binaries) {
+    Path crate = binary.manifest().resolveSibling("");
+    List<Path> used = new ArrayList<>(files);
+    used.removeIf(file -> !file.startsWith(crate) || !file.toString().endsWith(".rs"));
+    binaries.forEach(each -> used.remove(each.mainFile()));
+    used.add(binary.mainFile());
+    return contains(binary.mainFile(), RUST_DEPENDENCY) ? used : List.of(binary.mainFile());
   }
 
   private void findJvmPrograms() throws IOException {

@@ -101,10 +101,11 @@ public final class ProjectFiles {
     }
   }
 
-  /** A package may well have a name such as {@code build}. */
+  /** A package may well be named {@code build}, and an environment of Python may have any name. */
   private static boolean isGenerated(Path path) {
     if (!GENERATED_DIRECTORIES.contains(nameOf(path))) {
-      return nameOf(path).matches(".*[.](o|class|jar)");
+      return nameOf(path).matches(".*[.](o|class|jar)|site-packages")
+          || Files.exists(path.resolve("conda-meta"));
     }
     String[] sources = path.toFile().list((parent, name) -> name.matches(".*[.](go|rs|java|kt)"));
     return sources != null && sources.length == 0;
