@@ -62,7 +62,7 @@ class ProgramNamesTest {
     "3, broadcast2.py broadcast.py, 3a=broadcast.py 3b=broadcast2.py",
     "3, multi multi-ft multi-draft, 3b=multi 3c=multi-ft",
     "3, single-node multinode, 3a=single-node 3b=multinode",
-    "3, faulttolerant multibroadcast singlenode, 3a=singlenode 3b=multibroadcast 3c=faulttolerant",
+    "3, faulttolerant multinodebroadcast singlenode, 3a=singlenode 3b=multinodebroadcast 3c=faulttolerant",
     "6, readcommitted ReaduncommittedTxn, 6b=ReaduncommittedTxn 6c=readcommitted",
     "6, multinode-txn txn, 6a=txn",
     "3, efficiency-2 efficiency-1, 3d=efficiency-1 3e=efficiency-2",

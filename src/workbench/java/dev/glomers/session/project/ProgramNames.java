@@ -41,7 +41,7 @@ record ProgramNames(Path root) {
 
   /** Matches a word that people join to others without a separator, as in {@code multinode}. */
   private static final String JOINED_WORD =
-      "(?i:single|multi|node|fault|tolerant|efficient|read|(un)?committed|grow|only|echo|broadcast|counter|kafka|log|txn|server|maelstrom)";
+      "(?i:single|multi(?=node)|node|fault|tolerant|efficient|read|(un)?committed|grow|only|echo|broadcast|counter|kafka|log|txn|server|maelstrom)";
 
   /**
    * Splits a path into words and numbers, also where lowercase changes to uppercase. A run of
