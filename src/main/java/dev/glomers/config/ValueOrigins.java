@@ -70,7 +70,7 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
     for (ConfigValue value : declaredSettings()) {
       String concealed = conceal(value);
       if (value.getConfigSourceOrdinal() >= Ordinals.WORKING_DIRECTORY
-          || !concealed.equals(value.getValue())
+          || !withReferences(value).equals(value.getValue())
           || additionalProfiles.stream().anyMatch(additional -> comesFrom(additional, value))) {
         // A property such as API_KEY must not refer to itself. In lower case, the reference finds
         // only the variable.
@@ -81,13 +81,19 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
     return overrides;
   }
 
-  /** Returns a value whose expressions are expanded, except for the references to secrets. */
+  /** Returns the value as we may show it. Our own settings are never secrets. */
   private String conceal(ConfigValue value) {
+    boolean isPublic = Secrets.isOwnSetting(value.getName()) && value.getValue() != null;
+    return isPublic ? value.getValue() : withReferences(value);
+  }
+
+  /** Returns a value whose expressions are expanded, except for the references to secrets. */
+  private String withReferences(ConfigValue value) {
     String raw = Objects.requireNonNullElse(value.getRawValue(), "${" + value.getName() + "}");
     String expanded = Objects.requireNonNullElse(value.getValue(), raw);
     if (isVariable(value)) {
       return Secrets.concealVariable(value.getNameProfiled(), expanded);
-    } else if (expanded.equals(raw) || Secrets.isOwnSetting(value.getName())) {
+    } else if (expanded.equals(raw)) {
       return expanded;
     }
     // These are the flags and the escape with which SmallRye Config expands a value.

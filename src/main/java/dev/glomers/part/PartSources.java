@@ -82,6 +82,11 @@ public final class PartSources {
     processUserDirectory = directory;
   }
 
+  /** Returns the directory with the user's parts for this process, or null if there is none. */
+  public static @Nullable Path userDirectory() {
+    return processUserDirectory;
+  }
+
   /** Returns the sources of the project's parts and of the user's parts, if any. */
   public static PartSources find() {
     Installation installation = ApplicationClasses.installation();
@@ -90,6 +95,12 @@ public final class PartSources {
         StartMode.current().isQuickBuild() ? installation.project() : Path.of("").toAbsolutePath();
     return new PartSources(
         installation, processUserDirectory, workingDirectory, ApplicationClasses.loader());
+  }
+
+  /** Returns the sources without the user's parts, and without the working directory's files. */
+  static PartSources ofProject() {
+    Installation installation = ApplicationClasses.installation();
+    return new PartSources(installation, null, installation.project(), ApplicationClasses.loader());
   }
 
   /** Returns the files that define and configure the parts. */
@@ -134,7 +145,8 @@ public final class PartSources {
     List<String> names = names();
     return names.isEmpty()
         ? "unknown part: %s; there are no parts in %s".formatted(name, installation.config())
-        : "unknown part: %s; the parts are %s".formatted(name, String.join(" ", names));
+        : "unknown part: %s; the parts are %s; --parts adds your own"
+            .formatted(name, String.join(" ", names));
   }
 
   /**

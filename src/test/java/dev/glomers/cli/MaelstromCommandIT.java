@@ -49,6 +49,14 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
+  void printedCommandSaysWhichSettingsItLacks() throws Exception {
+    prepareValidResults(0.98, 10, 10);
+    Result result = glomers(Map.of("GLOMERS_DURABILITY", "disk"), "maelstrom", "1");
+    assertThat(result.err()).containsSubsequence("lacks your glomers.durability", "maelstrom test");
+  }
+
+  @Test
   void maelstromRunsWithTheOfficialFlagsAndItsResultIsPrintedAsATable() throws Exception {
     prepareValidResults(0.98, 10, 10);
     Result result = glomers("maelstrom", "1");

@@ -187,8 +187,8 @@ public final class Part implements ThreadConfig.Owner {
     return changed;
   }
 
-  /** Checks each reference of the form <code>${NAME}</code> in a property's value. */
-  private void requireVariables(String property, String value) {
+  /** Throws a {@link UserError} if a property's value refers to a variable that is not set. */
+  public void requireVariables(String property, String value) {
     for (Matcher variable = Pattern.compile("\\$\\{(\\w+)}").matcher(value); variable.find(); ) {
       UserError.throwUnless(
           load().readUnvalidated(variable.group(1)).isPresent(),
@@ -229,12 +229,22 @@ public final class Part implements ThreadConfig.Owner {
 
   /**
    * Returns the declared properties whose values do not follow from the project's files and the
-   * part's name. They come from the environment, the working directory, an additional profile or
-   * {@link #with}, and are needed to reproduce a run elsewhere. A reference such as <code>
-   * ${MY_API_KEY}</code> stands in place of a secret.
+   * part's name. They come from the environment, the working directory, the user's directory of
+   * parts, an additional profile or {@link #with}, and are needed to reproduce a run elsewhere. A
+   * reference such as <code>${MY_API_KEY}</code> stands in place of a secret.
    */
   public Map<String, String> overridden() {
-    return new ValueOrigins(configuration(), PartProperties.names()).overridesOf(name);
+    Map<String, String> overrides =
+        new ValueOrigins(configuration(), PartProperties.names()).overridesOf(name);
+    if (PartSources.userDirectory() != null && PartSources.ofProject().names().contains(name)) {
+      // The user's file may lack a line of the file that it replaces, so only a comparison finds
+      // all changes.
+      Part replaced = new Part(name, PartSources.ofProject().sourcesOf(name));
+      Map<String, String> changed = rawProperties();
+      changed.entrySet().removeAll(replaced.rawProperties().entrySet());
+      changed.forEach(overrides::putIfAbsent);
+    }
+    return overrides;
   }
 
   /** Returns the values that declared properties, other than our own, take from variables. */

@@ -58,7 +58,7 @@ public final class NodeLauncher {
     Installation installation = ApplicationClasses.installation();
     ConfigFiles files = Parts.find().files();
     List<String> options = new ArrayList<>();
-    Path userDirectory = files.userDirectory();
+    Path userDirectory = PartSources.userDirectory();
     if (userDirectory != null) {
       options.addAll(List.of(PartSources.DIRECTORY_OPTION, userDirectory.toString()));
     }

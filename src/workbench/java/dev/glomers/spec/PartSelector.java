@@ -1,6 +1,7 @@
 package dev.glomers.spec;
 
 import dev.glomers.config.CommandLineProperties;
+import dev.glomers.guest.UserEnvironment;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
@@ -24,11 +25,14 @@ public final class PartSelector {
   /**
    * Returns the parts that a test selects, with the test's properties. With the textbook solution,
    * {@code all} means the parts that have a textbook solution. Warns of each setting in a file that
-   * has no effect on the parts, and of tuning that they lack.
+   * has no effect on the parts, and of tuning that they lack. Modules get the variables that the
+   * test records.
    *
-   * @throws UserError if the part or the selected solution does not exist
+   * @throws UserError if the part or the selected solution does not exist, or if the test needs a
+   *     variable that is not set
    */
   public static List<Part> select(TestSpec spec) {
+    UserEnvironment.passAgain(spec.properties());
     if (spec.isWorkload()) {
       return List.of(withProperties(Parts.find().ofWorkload(spec.part()), spec));
     }
@@ -68,6 +72,7 @@ public final class PartSelector {
    * already, with the priority and the source that error messages should name.
    */
   private static Part withProperties(Part part, TestSpec spec) {
+    CommandLineProperties.get().forEach(part::requireVariables);
     Map<String, String> properties = new HashMap<>(spec.properties());
     properties.entrySet().removeAll(CommandLineProperties.get().entrySet());
     return properties.isEmpty() ? part : part.with(properties);

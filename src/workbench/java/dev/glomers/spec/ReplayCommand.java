@@ -1,5 +1,6 @@
 package dev.glomers.spec;
 
+import dev.glomers.part.PartSources;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.spec.TestSpec.Mode;
@@ -42,16 +43,20 @@ public final class ReplayCommand {
     } else {
       words.addAll(spec.isWorkload() ? List.of("-w", spec.part()) : List.of(spec.part()));
     }
-    List<String> options = new ArrayList<>(savedIn == null ? settingsOf(spec) : List.of());
+    List<String> options = settingsOf(savedIn == null ? spec : onlyPropertiesOf(spec));
     options.addAll(List.of(furtherOptions));
     return join(words, spec.program(), options);
   }
 
   /** Returns the command that checks a part with the program and the properties of a spec. */
   public static String formatCheck(TestSpec spec, String part, String... furtherOptions) {
-    List<String> options = settingsOf(TestSpec.of(part).properties(spec.properties()).build());
+    List<String> options = settingsOf(onlyPropertiesOf(spec));
     options.addAll(List.of(furtherOptions));
     return join(List.of(PROGRAM, "check", part), spec.program(), options);
+  }
+
+  private static TestSpec onlyPropertiesOf(TestSpec spec) {
+    return TestSpec.of(spec.part()).properties(spec.properties()).build();
   }
 
   /** The program's arguments come last, because the node gets every word after {@code --}. */
@@ -62,6 +67,11 @@ public final class ReplayCommand {
       words.addAll(selectionOf(program));
     }
     words.addAll(options);
+    // Properties can repeat the user's changes to one of our parts, but cannot define a new part.
+    Path parts = PartSources.userDirectory();
+    if (parts != null) {
+      words.addAll(List.of(PartSources.DIRECTORY_OPTION, parts.toString()));
+    }
     if (program != null) {
       words.addAll(argumentsOf(program));
     }
@@ -75,7 +85,7 @@ public final class ReplayCommand {
 
   /** Returns the command {@code simulate} or {@code watch} for a saved failure. */
   public static String formatSavedFailure(String command, Path file) {
-    return ShellWords.join(List.of(PROGRAM, command, "--replay", file.toString()));
+    return join(List.of(PROGRAM, command, "--replay", file.toString()), null, List.of());
   }
 
   private static List<String> selectionOf(UserProgram program) {
@@ -149,6 +159,7 @@ public final class ReplayCommand {
         case "--do" -> interventions.add(takeValue(word, rest));
         case "--seed" -> spec.seed(parseSeed(takeValue(word, rest)));
         case SOLUTION -> spec.properties(Map.of(Solution.PROPERTY, takeValue(word, rest)));
+        case PartSources.DIRECTORY_OPTION -> takeValue(word, rest); // It differs between machines.
         case "--safety" -> spec.option(TestOption.HEAL, "none"); // Only stored files have it.
         default -> parseSetting(word, rest, spec);
       }

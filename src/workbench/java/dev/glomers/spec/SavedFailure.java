@@ -71,12 +71,9 @@ public record SavedFailure(
    */
   public static SavedFailure of(
       TestCase testCase, Shrinker.Failure failure, Optional<SavedModule> module) {
-    // A challenge can also read a property that it does not declare, through Config.
+    // The other properties include the effects of a profile, and an address cannot select one.
     Map<String, String> properties = new TreeMap<>(testCase.spec().properties());
-    properties
-        .keySet()
-        .removeIf(name -> name.startsWith("quarkus.") || name.startsWith("glomers."));
-    properties.putAll(testCase.part().overridden());
+    properties.keySet().removeIf(name -> name.startsWith("quarkus."));
     return new SavedFailure(
         testCase.part().name(),
         failure.run().seed(),

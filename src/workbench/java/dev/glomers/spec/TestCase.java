@@ -12,7 +12,8 @@ import java.util.List;
  * official tests. Most parts have a single official test; some have a second test with other
  * faults.
  *
- * @param spec the value from which this test was made, with the full name of the part
+ * @param spec the value from which this test was made, with the full name of the part and
+ *     {@linkplain TestSpec#withOutsideSettings every setting} that a replay needs
  * @param part the part, with the properties of the spec
  * @param name the part's name, such as {@code 6b-txn}. The name of a second test also lists its
  *     faults, as in {@code 6b-txn, partition}. Sweep lines store this name.
@@ -29,7 +30,7 @@ public record TestCase(TestSpec spec, Part part, String name, OfficialTest test)
       OfficialTest test = spec.applyOptionsTo(official);
       String faults = test.nemesis().isEmpty() ? "none" : String.join(",", test.nemesis());
       String name = testCases.isEmpty() ? part.name() : part.name() + SEPARATOR + faults;
-      testCases.add(new TestCase(ofPart, part, name, test));
+      testCases.add(new TestCase(ofPart.withOutsideSettings(part), part, name, test));
     }
     return testCases;
   }

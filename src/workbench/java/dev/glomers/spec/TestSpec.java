@@ -1,6 +1,8 @@
 package dev.glomers.spec;
 
+import dev.glomers.guest.UserEnvironment;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Intervention;
@@ -123,6 +125,19 @@ public record TestSpec(
   /** Returns a builder that starts with this test, for making a modified copy. */
   public Builder but() {
     return new Builder(this);
+  }
+
+  /**
+   * Returns a copy that runs the same test in another terminal or directory. Its properties include
+   * the {@linkplain Part#overridden settings from outside the project's files}, and the names of
+   * the variables that a simulated module gets.
+   *
+   * @param configured this test's part, with this test's properties
+   */
+  public TestSpec withOutsideSettings(Part configured) {
+    boolean runsModule = program != null && runner == Runner.SIMULATOR;
+    Map<String, String> variables = runsModule ? UserEnvironment.describePassed() : Map.of();
+    return but().properties(configured.overridden()).properties(variables).build();
   }
 
   public boolean has(Mode mode) {

@@ -74,11 +74,6 @@ public final class ConfigFiles {
     addWorkingFile(shared, FileNames.ENV, Ordinals.WORKING_ENV_FILE);
   }
 
-  /** Returns the user's directory of parts, or null if there is none. */
-  public @Nullable Path userDirectory() {
-    return userDirectory;
-  }
-
   /** Returns whether any file applies from a working directory other than the project. */
   public boolean readsWorkingDirectory() {
     return !workingFiles.isEmpty();

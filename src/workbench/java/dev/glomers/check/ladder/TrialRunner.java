@@ -413,7 +413,7 @@ final class TrialRunner implements AutoCloseable {
       TestSpec official = spec.but().optionsOf(test, List.of(part.tests().get(index))).build();
       return new Sweep(TestCase.allOf(official, part).get(index));
     }
-    TestSpec changed = spec.but().optionsOf(test, part.tests()).build();
+    TestSpec changed = spec.withOutsideSettings(part).but().optionsOf(test, part.tests()).build();
     return new Sweep(new TestCase(changed, part, part.name(), test), /* official= */ false);
   }
 

@@ -17,7 +17,6 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.output.terminal.Stty;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
-import dev.glomers.spec.ReplayCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -190,10 +189,7 @@ public record CheckReport(Console out, CheckResult result) {
     if (hints.hasNext()) {
       List<String> options = new ArrayList<>(List.of("--hints", Integer.toString(count + 1)));
       options.addAll(searchOption);
-      String part = Course.numberOf(status.part());
-      out.printCommand(
-          "for a hint:",
-          ReplayCommand.formatCheck(result.spec(), part, options.toArray(String[]::new)));
+      out.printCommand("for a hint:", result.commandFor(status.part(), options));
     } else {
       hints.printWalkthrough();
     }

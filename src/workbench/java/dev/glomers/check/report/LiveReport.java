@@ -10,8 +10,8 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
-import dev.glomers.spec.ReplayCommand;
 import dev.glomers.support.text.Notice;
+import java.util.List;
 
 /** Prints each pass while the check goes on. A failure waits for the end, to stay on the screen. */
 public record LiveReport(Console out) implements Check.Listener {
@@ -36,7 +36,7 @@ public record LiveReport(Console out) implements Check.Listener {
     String part = Course.numberOf(status.part());
     out.printParagraph("The earlier parts are tested again, because their inputs have changed.");
     out.printCommand(
-        "to test only " + part + ":", ReplayCommand.formatCheck(partInProgress.spec(), part));
+        "to test only " + part + ":", partInProgress.commandFor(status.part(), List.of()));
   }
 
   @Override

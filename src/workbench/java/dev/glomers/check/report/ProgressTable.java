@@ -96,10 +96,7 @@ final class ProgressTable {
         result.statuses().stream().filter(status -> isWeak(status.result())).findFirst();
     // The check of a single part explains the weakness itself.
     if (weak.isPresent() && result.shownParts().size() > 1) {
-      String part = Course.numberOf(weak.get().part());
-      out.printCommand(
-          "to explain a weakness:",
-          ReplayCommand.formatCheck(result.spec(), part, options.toArray(String[]::new)));
+      out.printCommand("to explain a weakness:", result.commandFor(weak.get().part(), options));
     }
     if (!result.statuses().stream().allMatch(PartStatus::isCurrent)) {
       out.printCommand(

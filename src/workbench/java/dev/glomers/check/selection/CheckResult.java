@@ -2,6 +2,8 @@ package dev.glomers.check.selection;
 
 import dev.glomers.check.ladder.PartResult.NoProgram;
 import dev.glomers.part.Part;
+import dev.glomers.session.course.Course;
+import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.Verdict;
@@ -22,6 +24,14 @@ public record CheckResult(
     implements CheckOutcome {
   public Optional<PartStatus> statusOf(Part part) {
     return statuses.stream().filter(status -> status.part().name().equals(part.name())).findFirst();
+  }
+
+  /**
+   * Returns the command that checks one part again, with the settings that it had in this check.
+   */
+  public String commandFor(Part part, List<String> options) {
+    return ReplayCommand.formatCheck(
+        spec.withOutsideSettings(part), Course.numberOf(part), options.toArray(String[]::new));
   }
 
   /** Returns this result without the parts that the user has not asked about. */

@@ -2,6 +2,7 @@ package dev.glomers.output.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.guest.UserEnvironment;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.network.LatencyDistribution;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  *   <li>{@code module}, the beginning of the hash of the user's WebAssembly module, if the nodes
  *       run one, and {@code variation}, which selects their timing. An address never names a file,
  *       so a link cannot make the server run a program;
+ *   <li>{@code pass-env}, the names of the environment variables that the module gets;
  *   <li>{@code v}, the version of the address format;
  *   <li>any test option, such as {@code rate}, and any property, such as {@code
  *       glomers.durability};
@@ -134,7 +136,8 @@ public final class RunAddress {
         continue;
       }
       boolean isOption = TestOption.ALL.stream().anyMatch(option -> option.name().equals(name));
-      if (!isOption && (name.startsWith("glomers.") || isDeclaredProperty.test(name))) {
+      boolean isOurs = name.startsWith("glomers.") || name.equals(UserEnvironment.PASSED_PROPERTY);
+      if (!isOption && (isOurs || isDeclaredProperty.test(name))) {
         spec.properties(Map.of(name, get(name)));
       } else if (isVersion1 && name.equals(TestOption.LATENCY_DIST.name())) {
         // In version 1, "exponential" names a different random generator. Selecting that generator

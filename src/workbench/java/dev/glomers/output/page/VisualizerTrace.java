@@ -140,6 +140,7 @@ final class VisualizerTrace implements Trace {
     setting.put("properties", properties);
     setting.put("again", replayCommand);
     if (module != null) {
+      properties.putAll(module.properties());
       setting.put("module", module.name());
       setting.put("module_hash", module.sha256());
       setting.put("module_options", module.commandLine());

@@ -132,6 +132,10 @@ public final class MaelstromSession {
     List<String> arguments = new ArrayList<>(List.of("--bin", launcher.toString()));
     arguments.addAll(testCase.test().flags());
     arguments.addAll(extraFlags);
+    String settings = String.join(", ", testCase.spec().properties().keySet());
+    if (runsOurLauncher() && !settings.isEmpty()) {
+      Notice.print("if you run the following command yourself, it lacks your " + settings);
+    }
     boolean partitioned = !testCase.test().nemesis().isEmpty() || extraFlags.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
       printCommand(arguments);

@@ -21,6 +21,7 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -94,10 +95,14 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
     };
   }
 
-  /** Every new terminal changes some variables, but no module has their names. */
+  /**
+   * Every new terminal changes some variables, but no module has their names. A passed variable
+   * counts in any case, because the module may compute its name.
+   */
   @Override
   public Predicate<String> relevantVariables() {
-    return module.mentions().or("GLOMERS_PASS_ENV"::equals);
+    List<String> passed = UserEnvironment.passedToModules();
+    return module.mentions().or(passed::contains).or(UserEnvironment.PASSED_VARIABLES::equals);
   }
 
   @Override
@@ -136,12 +141,6 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
     return module.preemptionObstacle();
   }
 
-  /** The variables that the user passes to the nodes are as much part of a run as the module. */
-  @Override
-  public Optional<String> buildHash() {
-    return Optional.of(sha256() + UserEnvironment.passedToModules());
-  }
-
   /** Returns the hash of the module, in hexadecimal. */
   public String sha256() {
     return module.sha256();
@@ -156,7 +155,9 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
   public ModuleView toView() {
     List<String> faults = new WasmPlatform(engines).faults();
     String commandLine = " " + ReplayCommand.formatProgram(program);
-    return new ModuleView(program.shortName(), sha256(), commandLine, faults, this::simulation);
+    Map<String, String> properties = UserEnvironment.describePassed();
+    return new ModuleView(
+        program.shortName(), sha256(), commandLine, properties, faults, this::simulation);
   }
 
   @Override

@@ -133,7 +133,8 @@ final class SimulatorSearch {
         test.availability().or(() -> part.tests().get(0).availability().map(required -> "0"));
     TestSpec spec =
         TestSpec.of(part.name()).program(program).properties(testCase.spec().properties()).build();
-    return new TestCase(spec, part, testCase.name(), test.but().availability(availability).build());
+    OfficialTest simulated = test.but().availability(availability).build();
+    return new TestCase(spec.withOutsideSettings(part), part, testCase.name(), simulated);
   }
 
   private static List<OfficialTest> variantsOf(OfficialTest test, SimulatedModule module) {

@@ -1,5 +1,6 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.guest.UserEnvironment;
 import dev.glomers.history.Anomaly;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.session.nodes.SimulatedModule;
@@ -12,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The replay of a saved failure that cannot be exact. Either the module differs from the saved one,
+ * The replay of a saved failure that may not be exact. The module differs from the saved one,
  * usually because the user has tried to fix the bug, or another version of Glomers saved the
- * failure.
+ * failure, or a variable such as {@code RUST_LOG} may have another value now.
  *
- * <p>Both changes can shift the timing of a run, and so hide a bug without fixing it. The replay
- * therefore repeats the saved operations and faults with several variations of the timing, and
- * shows the first variation that still fails.
+ * <p>All these changes can shift the timing of a run, and so hide a bug without fixing it. The
+ * replay therefore repeats the saved operations and faults with several variations of the timing,
+ * and shows the first variation that still fails.
  */
 public final class ModuleReplay {
   private static final int MAX_VARIATIONS = 100;
@@ -49,7 +50,8 @@ public final class ModuleReplay {
     if (hasModuleChanged) {
       Notice.print("the module has changed since this failure was saved");
     }
-    return hasModuleChanged || !failure.isFromThisVersion()
+    boolean passesVariables = !UserEnvironment.passedToModules().isEmpty();
+    return hasModuleChanged || !failure.isFromThisVersion() || passesVariables
         ? Optional.of(new ModuleReplay(failure, module, hasModuleChanged))
         : Optional.empty();
   }

@@ -44,15 +44,17 @@ public final class ReplaySession {
       }
     }
     try (SimulatedModule module = SimulatedModule.build(program)) {
-      // A sweep tries other seeds instead of other timings.
-      boolean isSweep = settings.plan().isSweep();
+      // A sweep tries other seeds instead of other timings, and other options make another test.
+      boolean isSavedTest =
+          !settings.plan().isSweep()
+              && spec.equals(saved.toSpec(program).but().properties(spec.properties()).build());
       Optional<ModuleReplay> inexact =
-          ModuleReplay.ifInexact(saved, module).filter(unused -> !isSweep);
+          ModuleReplay.ifInexact(saved, module).filter(unused -> isSavedTest);
       ToIntFunction<OfficialTest> variation =
           test -> inexact.map(replay -> replay.findFailingVariation(test)).orElse(0);
       // Only a replay finds the timing with which a changed module still fails, so the suggested
       // command has to name the file.
-      TestSpec replayed = isSweep ? spec : spec.but().savedIn(file).build();
+      TestSpec replayed = isSavedTest ? spec.but().savedIn(file).build() : spec;
       SimulateSession session =
           new SimulateSession(replayed, settings, module.withTiming(variation));
       ExitStatus status = session.run(parts);

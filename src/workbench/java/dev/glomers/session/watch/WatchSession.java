@@ -1,5 +1,6 @@
 package dev.glomers.session.watch;
 
+import dev.glomers.guest.UserEnvironment;
 import dev.glomers.output.page.ListenAddress;
 import dev.glomers.output.page.ModuleView;
 import dev.glomers.output.page.RunAddress;
@@ -45,6 +46,7 @@ public final class WatchSession {
       ListenAddress listenAddress,
       Runnable waitForExit)
       throws IOException {
+    UserEnvironment.passAgain(address.toSpec(name -> true).properties());
     SimulatedModule module = program == null ? null : SimulatedModule.build(program);
     try (ServedModule served = module == null ? null : new ServedModule(module)) {
       ModuleView view = module == null ? null : module.toView();
@@ -81,6 +83,7 @@ public final class WatchSession {
       Notice.print("the module has changed since this URL was made");
     }
     address.setModule(module.sha256());
+    UserEnvironment.describePassed().forEach(address::setProperty);
     Optional<ModuleReplay> inexact =
         saved == null ? Optional.empty() : ModuleReplay.ifInexact(saved, module);
     if (inexact.isPresent()) {
@@ -106,6 +109,7 @@ public final class WatchSession {
           ModuleView view =
               module != null && address.needsModule() ? module.buildFor(address) : null;
           SimulatedRun run = toRun(address.withTunedAsDefault(), view);
+          UserEnvironment.requirePassed(run.spec().properties());
           // This process keeps the beans that it has loaded, even if their project is built again.
           UserError.throwUnless(
               view != null || snapshotOfBeans().equals(loadedBeans),

@@ -1,6 +1,7 @@
 package dev.glomers.guest.wasm.engine;
 
 import dev.glomers.guest.Quotes;
+import dev.glomers.guest.UserEnvironment;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.text.EscapeSequences;
 import java.io.DataInputStream;
@@ -78,7 +79,10 @@ public final class Engine implements AutoCloseable {
       directory = scope.newDirectory();
       copyResources(SCRIPTS);
       copyResources(adapterScripts);
-      process = scope.start(nodeJs.command(directory.resolve(MAIN_SCRIPT), arguments));
+      ProcessBuilder command = nodeJs.command(directory.resolve(MAIN_SCRIPT), arguments);
+      String passed = String.join(",", UserEnvironment.passedToModules());
+      command.environment().put(UserEnvironment.PASSED_VARIABLES, passed);
+      process = scope.start(command);
     } catch (IOException e) {
       scope.close();
       throw new UncheckedIOException(e);

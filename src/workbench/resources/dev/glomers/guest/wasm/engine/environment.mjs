@@ -11,7 +11,11 @@ export const HOME_DIRECTORY = "/glomers-home";
 /** An empty directory for the files of a node, which stands for no directory of the host. */
 export const DATA_DIRECTORY = "/glomers-data";
 
-/** @type {[string, string][]} */
+/**
+ * Engine.java has replaced the user's list with the names that UserEnvironment.java has chosen.
+ *
+ * @type {[string, string][]}
+ */
 const passedVariables = (process.env.GLOMERS_PASS_ENV ?? "")
   .split(",")
   .flatMap((name) => (Object.hasOwn(process.env, name) ? [[name, String(process.env[name])]] : []));
