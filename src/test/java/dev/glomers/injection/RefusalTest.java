@@ -1,10 +1,14 @@
 package dev.glomers.injection;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.glomers.challenge.textbook.Echo;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.injection.InjectorTest.Idle;
+import dev.glomers.injection.resolution.InjectionException;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that the simulator refuses what it cannot reproduce, before any node exists. The classes
@@ -60,6 +65,15 @@ class RefusalTest {
   static class Selected extends NeedsService {
     @Alternative
     static class ByProperty implements Service {}
+  }
+
+  static class Implied extends NeedsService {
+    static class Producer {
+      @Singleton
+      Service service() {
+        return new Service() {};
+      }
+    }
   }
 
   static class UnknownStore extends Idle {
@@ -133,5 +147,37 @@ class RefusalTest {
     Part selecting = part.with(Map.of("quarkus.arc.selected-alternatives", "ByProperty"));
     assertThatThrownBy(() -> Wiring.of(selecting, Selected.class, Selected.ByProperty.class))
         .hasMessageContaining("enable an alternative with @Priority");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dev.glomers.challenge.textbook.Echo",
+        "Echo",
+        "org.other.Bean, dev.glomers.challenge.textbook.*",
+        "dev.glomers.challenge.**"
+      })
+  void beanThatAPropertyExcludesIsRefused(String patterns) {
+    Part excluding = part.with(Map.of("quarkus.arc.exclude-types", patterns));
+    assertThatThrownBy(() -> Wiring.of(excluding, Echo.class))
+        .hasMessageContaining("Echo uses quarkus.arc.exclude-types")
+        .isInstanceOfSatisfying(
+            InjectionException.class, refusal -> assertThat(refusal.isLimitOfSimulator()).isTrue());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Ech", "LocalLog", "dev.glomers.challenge.*", "org.other.**"})
+  void exclusionOfOtherBeansIsNotRefused(String patterns) {
+    Part excluding = part.with(Map.of("quarkus.arc.exclude-types", patterns));
+    assertThatNoException().isThrownBy(() -> Wiring.of(excluding, Echo.class));
+  }
+
+  @Test
+  void methodThatIsAProducerOnlyByDefaultIsRefusedIfAPropertyTurnsThatOff() {
+    Part strict = part.with(Map.of("quarkus.arc.auto-producer-methods", "false"));
+    assertThatNoException()
+        .isThrownBy(() -> Wiring.of(part, Implied.class, Implied.Producer.class));
+    assertThatThrownBy(() -> Wiring.of(strict, Implied.class, Implied.Producer.class))
+        .hasMessageContaining("add @Produces");
   }
 }

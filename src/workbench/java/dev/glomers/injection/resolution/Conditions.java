@@ -3,6 +3,7 @@ package dev.glomers.injection.resolution;
 import dev.glomers.injection.discovery.Bean;
 import dev.glomers.injection.discovery.ClassBean;
 import dev.glomers.part.Part;
+import dev.glomers.support.index.ClassIndex;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.lookup.LookupIfProperty;
 import io.quarkus.arc.lookup.LookupUnlessProperty;
@@ -11,6 +12,7 @@ import io.quarkus.arc.profile.UnlessBuildProfile;
 import io.quarkus.arc.properties.IfBuildProperty;
 import io.quarkus.arc.properties.UnlessBuildProperty;
 import io.quarkus.runtime.LaunchMode;
+import jakarta.enterprise.inject.Produces;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Optional;
@@ -19,18 +21,49 @@ import java.util.stream.Stream;
 /** Evaluates the annotations with which Quarkus makes a bean depend on a profile or a property. */
 record Conditions(Part part) {
   private static final String SELECTED_ALTERNATIVES = "quarkus.arc.selected-alternatives";
+  private static final String EXCLUDE_TYPES = "quarkus.arc.exclude-types";
+  private static final String AUTO_PRODUCERS = "quarkus.arc.auto-producer-methods";
 
   /**
    * Returns whether a real node could inject a bean.
    *
-   * @throws InjectionException if only Quarkus's build knows whether an alternative is selected
+   * @throws InjectionException if a property of Quarkus's build may add or remove the bean
    */
   boolean isEnabled(Bean bean) {
     if (!bean.isEnabled() && property(SELECTED_ALTERNATIVES).isPresent()) {
       throw InjectionException.unsupported(
           bean, SELECTED_ALTERNATIVES, "enable an alternative with @Priority");
     }
+    refuseIfRemoved(bean);
     return bean.isEnabled() && isInBuild(bean);
+  }
+
+  /** Refuses a bean that a property removes from Quarkus's build, so that a real node lacks it. */
+  void refuseIfRemoved(Bean bean) {
+    if (bean.declaringBean().orElse(bean) instanceof ClassBean owner
+        && isExcluded(owner.beanClass())) {
+      throw InjectionException.unsupported(bean, EXCLUDE_TYPES, "remove the bean with @Vetoed");
+    }
+    if (bean.declaringBean().isPresent()
+        && bean.annotations().stream().noneMatch(Produces.class::isInstance)
+        && propertyEquals(AUTO_PRODUCERS, "false", /* ifMissing= */ false)) {
+      throw InjectionException.unsupported(bean, AUTO_PRODUCERS, "add @Produces");
+    }
+  }
+
+  /**
+   * Matches a class as Quarkus does: by its name, by its simple name, by {@code package.*}, or by
+   * {@code prefix.**}. A bean that a test supplies is in no index, and no property excludes it.
+   */
+  private boolean isExcluded(Class<?> type) {
+    String inPackage = type.getPackageName() + ".*";
+    for (String pattern : property(EXCLUDE_TYPES).orElse("").split("\\s*,\\s*", -1)) {
+      if (List.of(type.getName(), type.getSimpleName(), inPackage).contains(pattern)
+          || (pattern.endsWith(".**") && inPackage.startsWith(pattern.replace(".**", "")))) {
+        return ClassIndex.classNames().contains(type.getName());
+      }
+    }
+    return false;
   }
 
   /**

@@ -139,6 +139,7 @@ public final class GraphBuilder {
     if (bean instanceof BuiltInBean || recipes.containsKey(bean)) {
       return;
     }
+    conditions.refuseIfRemoved(bean);
     List<Omission> omittedScope =
         RefusedFeatures.scopeProblem(bean).map(problem -> new Omission(null, problem)).stream()
             .toList();
