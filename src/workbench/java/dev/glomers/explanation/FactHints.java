@@ -87,12 +87,9 @@ final class FactHints {
               shows(Symptom.FAILED_CALL, Symptom.LOSS) || !focus.gravity().isAboutData(),
               "Look for a message that is forwarded or retried without end.");
       case KILLED ->
-          when(
-              shows(Symptom.LOSS, Symptom.OMISSION, Symptom.COLLISION),
-              "A kill erases a node's memory. Store data durably before you reply.");
+          Optional.of("A kill erases a node's memory. Store data durably before you reply.");
       case RECEIVER_KILLED ->
-          when(
-              shows(Symptom.LOSS, Symptom.OMISSION),
+          Optional.of(
               "A killed node loses its memory, and misses messages. After its restart, it must"
                   + " catch up from its peers.");
       case NO_COMMUNICATION ->

@@ -32,7 +32,7 @@ public record Fact(
     /** The nodes sent hundreds of messages for each operation. */
     FLOOD,
 
-    /** A node acknowledged a request, and was killed before the failing operation. */
+    /** A kill made a node forget data that the node had acknowledged. */
     KILLED,
 
     /** A kill made the failing node forget or miss another node's value. */

@@ -7,19 +7,20 @@ import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
-import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.explanation.recording.Transcript.Transition;
 import dev.glomers.history.Operation;
 import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Checks the facts about the value that an anomaly is about: where it came from, and went to. */
 final class ValueFacts {
+  /** A node that has not sent a value for this long would not have sent it without a kill. */
+  private static final long LONGEST_RETRY_PAUSE_NANOS = 5_000_000_000L;
+
   private final Focus focus;
   private final Subject subject;
   private final ValuePath path;
@@ -63,25 +64,143 @@ final class ValueFacts {
                     failing.reply().orElseThrow()));
   }
 
-  /** Finds a kill of a node between its successful reply and the end of the failing call. */
+  /**
+   * Finds the kill that destroyed the anomaly's data, in any workload. A message must tie the
+   * killed node to the data. The kill is then the cause if the wrong result came from a node that
+   * has lost its memory since, or if the killed node was still due to pass the data on.
+   */
   private Optional<Fact> findKill(Call failing) {
-    for (Call call :
-        Stream.concat(focus.calls().stream(), focus.supportingCalls().stream()).toList()) {
-      Optional<RecordedMessage> reply = call.reply().filter(message -> !message.isError());
-      for (Transcript.Transition kill : focus.run().transcript().transitions()) {
-        if (reply.isPresent()
-            && kill.name().equals("killed")
-            && kill.node().equals(call.node())
-            && kill.timeNanos() >= reply.get().sentNanos()
-            && kill.timeNanos() < failing.endNanos()) {
-          String sentence =
-              "%s was killed at %s, after it had sent this %s."
-                  .formatted(kill.node(), Phrases.time(kill.timeNanos()), reply.get().type());
-          return Optional.of(Fact.of(Kind.KILLED, sentence, reply.get()));
-        }
+    List<RecordedMessage> results = findAnswers(path.target().orElse(failing));
+    List<Transition> kills =
+        focus.run().transcript().transitions().stream()
+            .filter(kill -> kill.name().equals("killed") && kill.timeNanos() < failing.endNanos())
+            .toList();
+    for (Transition kill : kills) {
+      boolean hasForgotten =
+          kills.stream()
+              .anyMatch(
+                  later -> later.timeNanos() >= kill.timeNanos() && precedesAny(later, results));
+      Optional<RecordedMessage> tie = findTie(kill, hasForgotten);
+      if (tie.isPresent()
+          && ((hasForgotten && !lackedValueBefore(kill, tie.get()))
+              || wasDueToSend(kill, tie.get()))) {
+        return Optional.of(describeKill(kill, tie.get()));
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean precedesAny(Transition kill, List<RecordedMessage> replies) {
+    return replies.stream()
+        .anyMatch(reply -> reply.src().equals(kill.node()) && reply.sentNanos() > kill.timeNanos());
+  }
+
+  private static Fact describeKill(Transition kill, RecordedMessage tie) {
+    boolean isSender = tie.src().equals(kill.node());
+    String receipt = tie.hasArrived() ? "after it had received" : "and so never received";
+    String sentence =
+        "%s was killed at %s, %s this %s."
+            .formatted(
+                kill.node(),
+                Phrases.time(kill.timeNanos()),
+                isSender ? "after it had sent" : receipt,
+                tie.type());
+    return Fact.of(isSender ? Kind.KILLED : Kind.RECEIVER_KILLED, sentence, tie);
+  }
+
+  /**
+   * Returns the replies that decided a call's result: those of the servers that its node asked
+   * about the key, or else the node's own reply. A store's {@code write_ok} decides nothing.
+   */
+  private List<RecordedMessage> findAnswers(Call call) {
+    List<RecordedMessage> answers =
+        focus.messagesDuring(call).stream()
+            .filter(reply -> reply.request().filter(call::spans).isPresent())
+            .filter(reply -> call.endsAfterArrivalOf(reply) && subject.sharesKeyWith(reply))
+            .filter(reply -> reply.access().isEmpty() || !reply.type().equals("write_ok"))
+            .toList();
+    return answers.isEmpty() ? call.reply().stream().toList() : answers;
+  }
+
+  /**
+   * Finds the reply with which a killed node had acknowledged the data, or else the last message
+   * with the value for that node. Returns empty if the value reached the node after the kill.
+   *
+   * @param countsOwnReply whether the node's reply counts even if other servers had decided it
+   */
+  private Optional<RecordedMessage> findTie(Transition kill, boolean countsOwnReply) {
+    // Deliveries matter only if a reply lacks the value. The network drops a message to a dead
+    // node, but a kill discards the messages in flight without an event.
+    List<RecordedMessage> carriers = path.target().isPresent() ? path.carriers() : List.of();
+    Optional<RecordedMessage> delivery =
+        carriers.stream()
+            .filter(carrier -> carrier.dest().equals(kill.node()) && subject.isPairedIn(carrier))
+            .filter(carrier -> carrier.sentNanos() <= kill.timeNanos() || path.isCertainIn(carrier))
+            .filter(carrier -> carrier.dropReason().orElse("dead").equals("dead"))
+            .filter(carrier -> carrier.droppedNanos() >= kill.timeNanos())
+            .reduce((earlier, later) -> later);
+    if (delivery.stream()
+        .anyMatch(last -> last.hasArrived() && last.arrivedNanos() > kill.timeNanos())) {
+      return Optional.empty();
+    }
+    return findEarlierCalls(kill)
+        .filter(call -> !call.hasFailed() && call.endNanos() < focus.endNanos())
+        .flatMap(
+            call ->
+                Stream.concat(
+                    countsOwnReply ? call.reply().stream() : Stream.empty(),
+                    findAnswers(call).stream()))
+        .filter(reply -> reply.src().equals(kill.node()) && reply.sentNanos() <= kill.timeNanos())
+        .findFirst()
+        .or(() -> delivery);
+  }
+
+  /** Returns the calls whose data the failing call had to reflect: for a sum, the last add. */
+  private Stream<Call> findEarlierCalls(Transition kill) {
+    if (focus.evidence().expectedSum().isPresent()) {
+      return focus.run().calls().stream()
+          .filter(call -> call.node().equals(kill.node()) && call.endNanos() <= kill.timeNanos())
+          .filter(call -> call.request().numbers().stream().anyMatch(delta -> delta != 0))
+          .reduce((earlier, later) -> later)
+          .stream();
+    }
+    return path.target().isPresent()
+        ? path.source().stream()
+        : Stream.concat(focus.calls().stream(), focus.supportingCalls().stream());
+  }
+
+  /**
+   * Returns whether the target's node already lacked the value before a kill. Only a call that
+   * repeats the target's request, or a transaction that reads the key, can show that.
+   */
+  private boolean lackedValueBefore(Transition kill, RecordedMessage tie) {
+    if (path.target().isEmpty()) {
+      return false;
+    }
+    RecordedMessage target = path.target().get().request();
+    String read = "[\"r\",%d,".formatted(subject.key().orElse(-1));
+    return focus.run().calls().stream()
+        .filter(call -> call.node().equals(target.dest()) && call.endNanos() < kill.timeNanos())
+        .filter(call -> call.request().sentNanos() > tie.arrivedNanos() && !call.hasFailed())
+        .filter(call -> !subject.isPairedIn(call.reply().orElseThrow()))
+        .map(Call::request)
+        .anyMatch(request -> request.hasContentOf(target) || request.bodyText().contains(read));
+  }
+
+  /** Returns whether a node was killed before it could deliver data that it had acknowledged. */
+  private boolean wasDueToSend(Transition kill, RecordedMessage tie) {
+    boolean isUndelivered =
+        focus.gravity() == Gravity.MISSING_DATA
+            && path.target()
+                .filter(target -> !target.node().equals(kill.node()))
+                .filter(target -> path.arrivalsFor(target).isEmpty())
+                .isPresent();
+    return (isUndelivered || focus.evidence().expectedSum().isPresent())
+        && tie.src().equals(kill.node())
+        && !focus.serverMessages().isEmpty()
+        && Stream.concat(Stream.of(tie), path.carriers().stream())
+            .filter(message -> message.src().equals(kill.node()))
+            .anyMatch(sent -> kill.timeNanos() - sent.sentNanos() < LONGEST_RETRY_PAUSE_NANOS);
   }
 
   /** Says how far a value came on its way to a node whose reply lacks it. */
@@ -92,14 +211,6 @@ final class ValueFacts {
     }
     Call source = path.source().orElseThrow();
     Optional<RecordedMessage> arrival = findArrival(source, target);
-    Optional<Fact> kill =
-        arrival
-            .or(() -> findMissedWhileDown(target))
-            .flatMap(lost -> findKillOfReceiver(lost, target));
-    // The kill of the node that acknowledged the value is a fact of its own.
-    if (kill.isPresent() && !source.node().equals(target.node())) {
-      return List.of(kill.get());
-    }
     if (arrival.isPresent() && cameBehindFinalCall(source, target)) {
       String sentence =
           "%s was still catching up: no message had brought it %s before the %s began."
@@ -118,56 +229,6 @@ final class ValueFacts {
             findMissingDelivery(source, target, deliveries))
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  /**
-   * Finds the last message with the value for a node, if a kill may have kept it from arriving. The
-   * network drops a message to a dead node, but a kill discards the messages in flight without an
-   * event.
-   */
-  private Optional<RecordedMessage> findMissedWhileDown(Call target) {
-    return path.carriers().stream()
-        .filter(message -> message.dest().equals(target.node()) && target.endsAfter(message))
-        .reduce((earlier, later) -> later)
-        .filter(message -> message.access().isEmpty() && path.isCertainIn(message))
-        .filter(
-            message -> !message.hasArrived() && message.dropReason().orElse("dead").equals("dead"));
-  }
-
-  /**
-   * Finds the kill that made a node forget or miss a message, if no copy of the value came later.
-   */
-  private Optional<Fact> findKillOfReceiver(RecordedMessage lost, Call target) {
-    long sinceNanos =
-        path.arrivalsFor(target).stream()
-            .mapToLong(RecordedMessage::arrivedNanos)
-            .reduce(lost.sentNanos(), Math::max);
-    LongPredicate isInTime =
-        lost.wasDropped()
-            ? nanos -> nanos <= lost.droppedNanos()
-            : nanos -> nanos >= sinceNanos && nanos < target.endNanos();
-    LongSummaryStatistics kills =
-        focus.run().transcript().transitions().stream()
-            .filter(kill -> kill.name().equals("killed") && kill.node().equals(target.node()))
-            .mapToLong(Transcript.Transition::timeNanos)
-            .filter(isInTime)
-            .summaryStatistics();
-    if (kills.getCount() == 0 || lacksValueBetween(target, lost.arrivedNanos(), kills.getMin())) {
-      return Optional.empty();
-    }
-    String effect = lost.hasArrived() ? "after it had" : "and so never";
-    String sentence =
-        "%s was killed at %s, %s received this %s."
-            .formatted(target.node(), Phrases.time(kills.getMax()), effect, lost.type());
-    return Optional.of(Fact.of(Kind.RECEIVER_KILLED, sentence, lost));
-  }
-
-  /** Returns whether a call like the failing one already lacked the value between two times. */
-  private boolean lacksValueBetween(Call target, long fromNanos, long toNanos) {
-    return focus.run().calls().stream()
-        .filter(call -> call.node().equals(target.node()) && call.type().equals(target.type()))
-        .filter(call -> call.request().sentNanos() > fromNanos && call.endNanos() < toNanos)
-        .anyMatch(call -> !call.hasFailed() && !subject.isCarriedBy(call.reply().orElseThrow()));
   }
 
   /**

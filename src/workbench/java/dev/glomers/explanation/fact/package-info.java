@@ -17,7 +17,9 @@
  *   <li>It never takes a message for part of a request merely because one followed the other. One
  *       of them must repeat the content of the other.
  *   <li>It never takes a number for the anomaly's value merely because the two are equal. {@link
- *       dev.glomers.explanation.focus.ValuePath#isCertainIn} decides that.
+ *       dev.glomers.explanation.focus.ValuePath#isCertainIn} decides that. A message that a node
+ *       got before its kill needs only the number beside its key, because the fact about the kill
+ *       does not say what that message contained.
  * </ol>
  */
 package dev.glomers.explanation.fact;
