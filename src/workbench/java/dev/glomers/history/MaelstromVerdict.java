@@ -32,6 +32,11 @@ public record MaelstromVerdict(boolean predictable, List<String> objections) {
     return new MaelstromVerdict(true, List.of(reason));
   }
 
+  /** Returns Maelstrom's objection to a run in which a type of operation never succeeded. */
+  public static MaelstromVerdict noSuccess(String type) {
+    return objection("no " + type + " succeeds");
+  }
+
   /** Combines two predictions about one run, keeping the objections of both. */
   public MaelstromVerdict and(MaelstromVerdict other) {
     return new MaelstromVerdict(

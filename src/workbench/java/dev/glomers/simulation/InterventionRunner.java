@@ -103,9 +103,10 @@ final class InterventionRunner implements ManualActions {
     return applied.stream().anyMatch(intervention -> intervention.action() != Action.ASK);
   }
 
-  private static void killIfAlive(ServerNode node) {
+  private void killIfAlive(ServerNode node) {
     if (node.isAlive()) {
       node.kill();
+      world.faults().countEffect("kill: killed");
     }
   }
 
@@ -115,9 +116,10 @@ final class InterventionRunner implements ManualActions {
     }
   }
 
-  private static void pauseIfRunning(ServerNode node) {
+  private void pauseIfRunning(ServerNode node) {
     if (node.isAlive() && !node.isPaused()) {
       node.pause();
+      world.faults().countEffect("pause: paused");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.glomers.simulation;
 
 import dev.glomers.history.Anomaly;
 import dev.glomers.history.Evidence;
+import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.OfficialTest;
@@ -14,6 +15,7 @@ import dev.glomers.simulation.world.Platform;
 import dev.glomers.workload.catalog.Workloads;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -77,7 +79,6 @@ public final class Simulation {
   private OptionalLong maxEventsPerSecond = OptionalLong.empty();
 
   private boolean provokesWeaknesses;
-  private boolean failsOnObjection = true;
 
   /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
   private @Nullable Predicate<String> endsRunEarly;
@@ -235,15 +236,6 @@ public final class Simulation {
   }
 
   /**
-   * Returns a simulation whose runs fail only by their anomalies, even if Maelstrom would reject
-   * them. It suits a test that the user has not chosen, because a fault that lasts for the whole of
-   * a short test can keep even a correct node from serving any request.
-   */
-  public Simulation ignoringMaelstromsObjections() {
-    return modifiedCopy(copy -> copy.failsOnObjection = false);
-  }
-
-  /**
    * Returns a copy whose runs end soon after a violation is certain, which means that no
    * continuation of the run could be valid. The clients then start no more operations, and the
    * nodes get one more second to finish their work. Such a run is checked for safety only, and
@@ -316,21 +308,24 @@ public final class Simulation {
                 platform instanceof SimulatedPlatform simulated
                     ? simulated.runWithCaveats(execution)
                     : execution.get());
-    return failsOnObjection ? failIfMaelstromObjects(run) : run;
+    return failIfMaelstromObjects(run);
   }
 
-  /** A run that has failed anyway keeps its own anomalies, which explain more. */
+  /**
+   * Fails a run for an objection of Maelstrom that the checkers have not excused. A run that has
+   * failed anyway keeps its own anomalies, which explain more.
+   */
   private static Run failIfMaelstromObjects(Run run) {
-    List<String> objections = run.maelstrom().sentences();
+    List<String> objections = new ArrayList<>(run.maelstrom().sentences());
+    for (SkippedCheck check : run.skippedChecks()) {
+      if (check instanceof SkippedCheck.NoSuccess excused) {
+        objections.removeAll(MaelstromVerdict.noSuccess(excused.operation()).sentences());
+      }
+    }
     if (objections.isEmpty() || !run.anomalies().stream().allMatch(Anomaly::isWeakness)) {
       return run;
     }
-    String advice =
-        run.skippedChecks().stream().anyMatch(SkippedCheck.NoSuccess.class::isInstance)
-            ? "\n    If the faults may be the reason, try a longer test."
-            : "";
-    return run.with(
-        CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0) + advice)));
+    return run.with(CommonAnomalies.REJECTED.toAnomaly(new Evidence.Text(objections.get(0))));
   }
 
   private Execution prepare(long seed, Trace trace) {
@@ -394,7 +389,6 @@ public final class Simulation {
     copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
     copy.maxEventsPerSecond = maxEventsPerSecond;
     copy.provokesWeaknesses = provokesWeaknesses;
-    copy.failsOnObjection = failsOnObjection;
     copy.endsRunEarly = endsRunEarly;
     return copy;
   }

@@ -302,22 +302,19 @@ public final class Sweep {
   }
 
   /**
-   * Returns a sentence without a period, if a run is invalid and Maelstrom would overlook all
-   * anomalies. Maelstrom's whole verdict is often unknown, as for a run that ended early.
+   * Returns a remark without a final period, if a run is invalid and Maelstrom would overlook all
+   * anomalies. The remark adds any other reason for which Maelstrom would fail a run. Maelstrom's
+   * whole verdict is often unknown, as for a run that ended early.
    */
   public Optional<String> remarkOnMaelstrom() {
     if (invalidCount() == 0 || maelstromFindsAnomaly) {
       return Optional.empty();
     }
+    String objection = maelstromObjections.stream().findFirst().map(", but "::concat).orElse("");
     return Optional.of(
         passesMaelstrom
             ? "Maelstrom would pass this run, because it does not check the broken rule"
-            : "Maelstrom does not check the broken rule in such a run");
-  }
-
-  /** Returns the reasons, other than anomalies, for which Maelstrom would reject a run. */
-  public List<String> maelstromObjections() {
-    return List.copyOf(maelstromObjections);
+            : "Maelstrom does not check the broken rule in such a run" + objection);
   }
 
   public Figures worstFigures() {

@@ -16,21 +16,16 @@ import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.search.Swarm;
 import dev.glomers.workload.HandmadeHistory;
-import dev.glomers.workload.Workload;
-import dev.glomers.workload.WorkloadContext;
-import dev.glomers.workload.catalog.Workloads;
-import dev.glomers.workload.evidence.CommonAnomalies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -186,7 +181,7 @@ class MaelstromRulesTest {
     Run run = Simulation.of(raft, raft.tests().get(0).but().timeLimit(5).build()).run(3);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.inconclusive()).isTrue();
-    assertThat(run.passesMaelstrom()).isFalse();
+    assertThat(run.maelstrom().objections()).contains("no cas succeeds");
   }
 
   @Test
@@ -212,22 +207,59 @@ class MaelstromRulesTest {
         .containsExactly("rejected");
   }
 
-  @Test
-  void typeThatSucceedsOnlyAfterThePartitionsFailsTheRunButNotASwarm() {
+  @ParameterizedTest
+  @CsvSource({"1, partition", "3, partition", "3, loss", "3, full-disk"})
+  void faultWithoutAnEffectDoesNotExcuseARunWithoutSuccess(int nodeCount, String fault) {
+    Run run = runRefusingNodes(nodeCount, fault, /* gossips= */ false);
+    assertThat(run.effects().keySet()).containsExactly(fault + ": started");
+    assertThat(run.anomalies()).extracting(Anomaly::kind).containsExactly("never-ok");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"partition", "loss", "kill", "pause"})
+  void faultWithAnEffectExcusesARunThatMaelstromWouldFail(String fault) {
+    Run run = runRefusingNodes(3, fault, /* gossips= */ true);
+    assertThat(run.inconclusive()).isTrue();
+    assertThat(run.maelstrom().objections()).containsExactly("no generate succeeds");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.5 cut n0, false", "3.5 kill n0, true", "3.5 pause n0, true"})
+  void manualFaultExcusesARunOnlyIfItHadAnEffect(String action, boolean isExcused) {
+    Run run = runRefusingNodes(1, "none", /* gossips= */ false, action);
+    assertThat(run.inconclusive()).isEqualTo(isExcused);
+    assertThat(run.valid()).isEqualTo(isExcused);
+  }
+
+  /** Runs nodes that refuse every request of the main phase, and serve the probes after it. */
+  private static Run runRefusingNodes(
+      int nodeCount, String fault, boolean gossips, String... actions) {
     OfficialTest test =
-        OfficialTest.of("unique-ids").timeLimit(12).nemesis(List.of("partition")).build();
+        OfficialTest.of("unique-ids")
+            .nodeCount(nodeCount)
+            .timeLimit(4)
+            .nemesisInterval(0.3)
+            .read(TestOption.NEMESIS, fault)
+            .build();
     AtomicBoolean isMainPhase = new AtomicBoolean();
-    NodeFactory lateStarter =
+    NodeFactory nodes =
         node ->
-            (cluster, on) ->
-                on.request(
-                    Generate.class,
-                    unused -> {
-                      if (isMainPhase.get()) {
-                        throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "not yet");
-                      }
-                      return new GenerateOk(node.scheduler().random().nextLong());
-                    });
+            (cluster, on) -> {
+              on.message(Gossip.class, (src, gossip) -> {});
+              if (gossips) {
+                Runnable gossip =
+                    () -> cluster.peers().forEach(peer -> node.bus().send(peer, new Gossip()));
+                node.scheduler().every(Duration.ofMillis(100), gossip);
+              }
+              on.request(
+                  Generate.class,
+                  unused -> {
+                    if (isMainPhase.get()) {
+                      throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "not yet");
+                    }
+                    return new GenerateOk(node.scheduler().random().nextLong());
+                  });
+            };
     Trace phases =
         new Trace() {
           @Override
@@ -235,15 +267,9 @@ class MaelstromRulesTest {
             isMainPhase.set(name.equals(MAIN_PHASE));
           }
         };
-    Simulation simulation = Simulation.of(test, lateStarter);
-
-    assertThat(simulation.run(1, phases).gravestAnomaly().words())
-        .contains("no generate succeeds", "try a longer test");
-    Swarm swarm = new Swarm(simulation, List.of("partition"));
-    for (long seed = 1; seed <= 20; seed++) {
-      assertThat(swarm.of(seed).run(seed, phases).anomalies())
-          .noneMatch(CommonAnomalies.REJECTED::matches);
-    }
+    return Simulation.of(test, nodes)
+        .with(Stream.of(actions).map(Intervention::parse).toList())
+        .run(1, phases);
   }
 
   @Test
@@ -295,7 +321,8 @@ class MaelstromRulesTest {
     history.refuse(0, new Read());
     history.startProbes();
     history.succeed(0, new Read(), null);
-    assertThat(check(G_SET, history).objections()).containsExactly("no read succeeds");
+    assertThat(MaelstromRules.checkSuccesses(new OperationStats(history.history())).objections())
+        .containsExactly("no read succeeds");
   }
 
   @ParameterizedTest
@@ -308,15 +335,7 @@ class MaelstromRulesTest {
       history.succeed(0, new Read(), null);
     }
     OfficialTest test = G_SET.but().availability(Optional.of(requiredAvailability)).build();
-    assertThat(check(test, history).passes()).isEqualTo(passes);
-  }
-
-  private static MaelstromVerdict check(OfficialTest test, HandmadeHistory history) {
-    Workload workload =
-        Workloads.named(test.workload())
-            .factory()
-            .apply(new WorkloadContext(test.nodeIds(), test, new SplittableRandom(1)));
-    return MaelstromRules.check(test, new OperationStats(history.history()), workload)
-        .maelstromVerdict();
+    OperationStats stats = new OperationStats(history.history());
+    assertThat(MaelstromRules.checkAvailability(test, stats).passes()).isEqualTo(passes);
   }
 }

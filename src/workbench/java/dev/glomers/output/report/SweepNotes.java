@@ -43,9 +43,6 @@ final class SweepNotes {
     // The explanation is about an anomaly, so it does not mention the limits.
     notes.addAll(sweep.exceededLimits(sweep.worstFigures()));
     sweep.remarkOnMaelstrom().ifPresent(notes::add);
-    if (groups.stream().allMatch(group -> group.anomaly().beyondMaelstrom())) {
-      sweep.maelstromObjections().stream().findFirst().ifPresent(notes::add);
-    }
     return notes;
   }
 

@@ -24,21 +24,23 @@ import java.util.TreeSet;
  * CommonAnomalies#AVAILABILITY}, {@link CommonAnomalies#UNANSWERED} and {@link
  * CommonAnomalies#NEVER_OK}.
  *
- * <p>If faults or a {@link SlowNetwork} may explain why a type of operation never succeeded, or why
- * a node served no operation at all, the run is inconclusive.
+ * <p>This class alone decides whether a type of operation that never succeeded is excused: by a
+ * test that is too short, by a fault that had an effect, or by a {@link SlowNetwork}. An excused
+ * run is inconclusive, and so is a run in which a node outside the core served no operation.
  */
 final class LivenessChecker implements Checker {
   private final OfficialTest test;
   private final Workload workload;
   private final OperationStats stats;
-  private final boolean hadFaults;
+  private final boolean faultsHadEffect;
   private final Findings findings = new Findings();
 
-  LivenessChecker(OfficialTest test, Workload workload, OperationStats stats, boolean hadFaults) {
+  LivenessChecker(
+      OfficialTest test, Workload workload, OperationStats stats, boolean faultsHadEffect) {
     this.test = test;
     this.workload = workload;
     this.stats = stats;
-    this.hadFaults = hadFaults;
+    this.faultsHadEffect = faultsHadEffect;
   }
 
   @Override
@@ -111,9 +113,11 @@ final class LivenessChecker implements Checker {
     List<Operation> unexpected =
         failures.stream().filter(failure -> !workload.isRegularFailure(failure)).toList();
     if (unexpected.isEmpty() && !probesFailed) {
-      return; // An error was the result of each operation, and the workload's checker verifies it.
+      // An error was the result of each operation, and the workload's checker verifies it.
+      findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SHORT_TEST));
+      return;
     }
-    if (hadFaults) {
+    if (faultsHadEffect) {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
       return;
     }

@@ -5,6 +5,7 @@ import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.client.Clients;
+import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.world.InvariantChecker;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
@@ -56,14 +57,12 @@ public final class RunChecker {
    */
   public CheckResults checkCompleteRun(Set<String> healedNodes, Set<String> convergingNodes) {
     OperationStats stats = new OperationStats(clients.history());
-    boolean hadFaults = !test.nemesis().isEmpty() || manualActions.injectedFaults();
+    boolean faultsHadEffect = new FaultEffects().add(world.faults().effectCounts()).hasAny();
     Findings liveness =
-        new LivenessChecker(test, clients.workload(), stats, hadFaults)
+        new LivenessChecker(test, clients.workload(), stats, faultsHadEffect)
             .check(clients.history(), servers.endState(healedNodes));
     Findings workload = checkWorkload(convergingNodes);
-    Findings maelstrom = applyMaelstromRules(stats);
-    maelstrom.skippedChecks().forEach(liveness::skip);
-    MaelstromVerdict verdict = maelstrom.maelstromVerdict().and(workload.maelstromVerdict());
+    MaelstromVerdict verdict = applyMaelstromRules(stats).and(workload.maelstromVerdict());
     return combine(stats, List.of(), workload, liveness, verdict);
   }
 
@@ -116,25 +115,26 @@ public final class RunChecker {
   }
 
   /** Applies the rules that Maelstrom has for every workload, if they can be applied to the run. */
-  private Findings applyMaelstromRules(OperationStats stats) {
+  private MaelstromVerdict applyMaelstromRules(OperationStats stats) {
+    boolean hasSameOutcomes = !world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts();
     // Which messages a silenced node loses depends on timing, which would differ in Maelstrom.
     boolean isComparable =
-        MaelstromRules.supports(test)
+        hasSameOutcomes
+            && MaelstromRules.supports(test)
             && !manualActions.appliedAny()
-            && !world.protocolMonitor().isAnyNodeSilenced()
-            && !world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts();
-    Workload workload = clients.workload();
-    Findings findings = isComparable ? MaelstromRules.check(test, stats, workload) : new Findings();
+            && !world.protocolMonitor().isAnyNodeSilenced();
+    MaelstromVerdict verdict =
+        isComparable ? MaelstromRules.checkAvailability(test, stats) : MaelstromVerdict.UNKNOWN;
+    if (hasSameOutcomes) {
+      verdict = MaelstromRules.checkSuccesses(stats).and(verdict);
+    }
     // Maelstrom runs the final operations of a slow network with its latency, and we do not.
-    if (!isComparable
-        || (SlowNetwork.canCauseTimeouts(test, workload) && workload.hasFinalOperations())) {
-      findings.addPrediction(MaelstromVerdict.UNKNOWN);
+    Workload workload = clients.workload();
+    if (SlowNetwork.canCauseTimeouts(test, workload) && workload.hasFinalOperations()) {
+      verdict = verdict.and(MaelstromVerdict.UNKNOWN);
     }
     // The set-up precedes all faults, except those that a user injects by hand.
-    if (!manualActions.injectedFaults()) {
-      findings.addPrediction(clients.setUpVerdict());
-    }
-    return findings;
+    return manualActions.injectedFaults() ? verdict : verdict.and(clients.setUpVerdict());
   }
 
   private CheckResults combineWithoutLiveness(

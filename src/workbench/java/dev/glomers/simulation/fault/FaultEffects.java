@@ -26,10 +26,14 @@ public final class FaultEffects {
     return this;
   }
 
+  /** Returns whether a fault did anything, such as dropping a message or killing a node. */
+  public boolean hasAny() {
+    return counts.keySet().stream().anyMatch(key -> !key.endsWith(STARTED_SUFFIX));
+  }
+
   /** Returns whether faults were started but none had an effect, so that they tested nothing. */
   public boolean provesNothing() {
-    return !counts.isEmpty()
-        && counts.keySet().stream().allMatch(key -> key.endsWith(STARTED_SUFFIX));
+    return !counts.isEmpty() && !hasAny();
   }
 
   /**

@@ -81,7 +81,6 @@ public record Swarm(Simulation simulation, List<String> faults) {
             .build();
     return simulation
         .testing(varied)
-        .ignoringMaelstromsObjections()
         .killing(pick(List.of(Victims.values()), random))
         .recovering(BASE_RECOVERY_TIME.plusMillis((long) EXTRA_RECOVERY_HOPS * latencyMillis));
   }
