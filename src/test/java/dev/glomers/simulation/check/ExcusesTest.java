@@ -105,7 +105,9 @@ class ExcusesTest {
   @Test
   void nodesThatAnswerOnlyOnceTheFaultsHaveEndedAreInconclusive() {
     NodeFactory late = ignoringClients(ExcuseNodes.REGISTERS, DURING_MAIN_PHASE);
-    assertInconclusive(run(test("lin-kv", 2).nemesis(List.of("partition")), late));
+    // A partition is an excuse only if it has messages to drop.
+    assertInconclusive(
+        run(test("lin-kv", 3).nemesis(List.of("partition")), ExcuseNodes.withHeartbeats(late)));
   }
 
   @Test
