@@ -30,12 +30,13 @@ public final class ServedModule implements AutoCloseable {
    * @throws UserError if the address was made for another module, or if the build fails
    */
   synchronized ModuleView buildFor(RunAddress address) throws IOException {
+    // The build comes first, because another command may have made the address after an edit.
+    latest = latest.rebuild();
+    hashes.add(latest.sha256());
     UserError.throwUnless(
         hashes.stream().anyMatch(address::acceptsModule),
         "This run is of another node, or of another version of yours. Open it with glomers watch"
             + " --replay <file>, or with glomers watch '<URL>' and --go, --cargo or --bin.");
-    latest = latest.rebuild();
-    hashes.add(latest.sha256());
     return latest.toView();
   }
 
