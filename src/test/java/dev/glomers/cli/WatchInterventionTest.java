@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.history.SkippedCheck;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,25 @@ class WatchInterventionTest extends WatchServerFixture {
     assertThat(last(run, "ended", "cut n0 n2").get(1).asLong()).isEqualTo(4_500_000_001L);
     assertThat(eventsOfType(run, "dropped").map(event -> event.get(3).asText()))
         .containsOnly("dead", "cut n0 n2");
+  }
+
+  @Test
+  void repeatedInterventionIsReportedOnlyIfItHasAnEffect() {
+    List<String> effectiveOnce =
+        List.of("kill n1", "start n1", "pause n2", "resume n2", "cut n0 n3", "mend n3 n0");
+    List<String> effectiveTwice = List.of("lose n0 n1", "lose n0 n1", "ask n4", "ask n4");
+    String[] clicks =
+        Stream.concat(
+                effectiveOnce.stream().flatMap(click -> Stream.of(click, click)),
+                effectiveTwice.stream())
+            .map(click -> "4 " + click)
+            .toArray(String[]::new);
+
+    List<JsonNode> run = run(NO_FAULTS + interventions(clicks));
+
+    assertThat(eventsOfType(run, "hand").map(event -> event.get(2).asText()))
+        .containsExactlyElementsOf(
+            Stream.concat(effectiveOnce.stream(), effectiveTwice.stream()).toList());
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Applies a user's manual {@link Intervention}s to a run, and undoes them when the faults end. */
 final class InterventionRunner implements ManualActions {
@@ -49,19 +50,31 @@ final class InterventionRunner implements ManualActions {
     this.clients = clients;
   }
 
-  /** Applies an intervention immediately. It is ignored if the run's faults have already ended. */
+  /**
+   * Applies an intervention immediately. It is ignored if the run's faults have already ended. The
+   * trace does not receive an intervention that has no effect, such as a second kill of a node.
+   */
   void apply(Intervention intervention) {
     if (faultsEnded) {
       return;
     }
     applied.add(intervention);
+    if (!hasEffect(intervention)) {
+      return;
+    }
     world.trace().intervened(world.nowNanos(), intervention.command());
     String node = intervention.node();
     switch (intervention.action()) {
-      case KILL -> killIfAlive(servers.node(node));
-      case START -> startIfDown(servers.node(node));
-      case PAUSE -> pauseIfRunning(servers.node(node));
-      case RESUME -> resumeIfPaused(servers.node(node));
+      case KILL -> {
+        servers.node(node).kill();
+        world.faults().countEffect("kill: killed");
+      }
+      case START -> servers.node(node).start();
+      case PAUSE -> {
+        servers.node(node).pause();
+        world.faults().countEffect("pause: paused");
+      }
+      case RESUME -> servers.node(node).resume();
       case CUT -> partition(intervention.arguments());
       case MEND -> heal(partitionName(intervention.arguments()));
       case LOSE -> world.faults().loseNextMessage(node, intervention.arguments().get(1));
@@ -73,19 +86,32 @@ final class InterventionRunner implements ManualActions {
     }
   }
 
+  private boolean hasEffect(Intervention intervention) {
+    String node = intervention.node();
+    return switch (intervention.action()) {
+      case KILL -> servers.node(node).isAlive();
+      case START -> !servers.node(node).isAlive();
+      case PAUSE -> servers.node(node).isAlive() && !servers.node(node).isPaused();
+      case RESUME -> servers.node(node).isPaused();
+      case CUT -> !activePartitions.contains(partitionName(intervention.arguments()));
+      case MEND -> activePartitions.contains(partitionName(intervention.arguments()));
+      case LOSE, ASK -> true;
+    };
+  }
+
   /** Ends all manually injected faults, and ignores all later interventions. */
   void undoAll() {
     faultsEnded = true;
     List.copyOf(activePartitions).forEach(this::heal);
-    targetsOf(Action.KILL).forEach(InterventionRunner::startIfDown);
-    targetsOf(Action.PAUSE).forEach(InterventionRunner::resumeIfPaused);
+    targetsOf(Action.KILL).filter(node -> !node.isAlive()).forEach(ServerNode::start);
+    targetsOf(Action.PAUSE).filter(ServerNode::isPaused).forEach(ServerNode::resume);
   }
 
-  private List<ServerNode> targetsOf(Action action) {
+  private Stream<ServerNode> targetsOf(Action action) {
     return applied.stream()
         .filter(intervention -> intervention.action() == action)
         .map(intervention -> servers.node(intervention.node()))
-        .toList();
+        .distinct();
   }
 
   @Override
@@ -103,32 +129,6 @@ final class InterventionRunner implements ManualActions {
     return applied.stream().anyMatch(intervention -> intervention.action() != Action.ASK);
   }
 
-  private void killIfAlive(ServerNode node) {
-    if (node.isAlive()) {
-      node.kill();
-      world.faults().countEffect("kill: killed");
-    }
-  }
-
-  private static void startIfDown(ServerNode node) {
-    if (!node.isAlive()) {
-      node.start();
-    }
-  }
-
-  private void pauseIfRunning(ServerNode node) {
-    if (node.isAlive() && !node.isPaused()) {
-      node.pause();
-      world.faults().countEffect("pause: paused");
-    }
-  }
-
-  private static void resumeIfPaused(ServerNode node) {
-    if (node.isPaused()) {
-      node.resume();
-    }
-  }
-
   /** Returns the fault name of a manual partition, which does not depend on the nodes' order. */
   private static String partitionName(List<String> nodes) {
     return "cut " + String.join(" ", new TreeSet<>(nodes));
@@ -137,23 +137,21 @@ final class InterventionRunner implements ManualActions {
   /** Isolates a single node from all others, or separates two nodes from each other. */
   private void partition(List<String> nodes) {
     String name = partitionName(nodes);
-    if (activePartitions.add(name)) {
-      Partition partition =
-          nodes.size() == 1
-              ? Partition.isolating(Set.copyOf(nodes), world.nodeIds())
-              : Partition.split(name, nodes, 1);
-      world.partition(name, partition.blockedSenders());
-      String others = nodes.size() == 1 ? "the other nodes" : nodes.get(1);
-      String description = "you partition " + nodes.get(0) + " from " + others;
-      world.trace().faultStarted(world.nowNanos(), name, description);
-    }
+    activePartitions.add(name);
+    Partition partition =
+        nodes.size() == 1
+            ? Partition.isolating(Set.copyOf(nodes), world.nodeIds())
+            : Partition.split(name, nodes, 1);
+    world.partition(name, partition.blockedSenders());
+    String others = nodes.size() == 1 ? "the other nodes" : nodes.get(1);
+    String description = "you partition " + nodes.get(0) + " from " + others;
+    world.trace().faultStarted(world.nowNanos(), name, description);
   }
 
   private void heal(String name) {
-    if (activePartitions.remove(name)) {
-      world.faults().heal(name);
-      world.trace().faultEnded(world.nowNanos(), name);
-    }
+    activePartitions.remove(name);
+    world.faults().heal(name);
+    world.trace().faultEnded(world.nowNanos(), name);
   }
 
   /** Sends the user's JSON to a node from a new client, which accepts any message as the reply. */

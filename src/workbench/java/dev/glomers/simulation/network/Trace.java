@@ -180,7 +180,7 @@ public interface Trace {
    */
   default void accessed(long timeNanos, Supplier<KvAccess> access) {}
 
-  /** Reports a manual intervention by the user, such as the command {@code kill n1}. */
+  /** Reports a manual intervention that has an effect, such as the command {@code kill n1}. */
   default void intervened(long timeNanos, String command) {}
 
   /** Reports the start of a phase: {@code faults}, {@code recovery} or {@code last operations}. */
