@@ -8,6 +8,7 @@ import com.microsoft.playwright.Playwright;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.output.page.Recording;
+import dev.glomers.part.Figures;
 import dev.glomers.part.FixedTuning;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
@@ -191,7 +192,7 @@ class PicturesIT {
             .toList();
     Recording recording = new Recording(Parts.find().get("6b-txn"), test, 1, "");
     Simulation simulation = Simulation.of(test, unused -> echoingNode).with(requests);
-    recording.finish(simulation.run(1, recording.trace()), false);
+    recording.finish(simulation.run(1, recording.trace()), false, Figures.NONE);
     Path report = Files.writeString(directory.resolve("report.html"), recording.toHtmlReport());
 
     tab.open(report.toUri() + "#at=4");

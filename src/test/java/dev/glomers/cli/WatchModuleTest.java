@@ -86,6 +86,34 @@ class WatchModuleTest extends WatchServerFixture {
   }
 
   @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
+  void addressOfAnEditOpensBeforeTheServerHasRunThatEdit(@TempDir Path project) throws IOException {
+    String source = "package main\nfunc main() { println(%s) }\n";
+    Path main = Files.writeString(project.resolve("main.go"), source.formatted("1111"));
+    UserProgram program = new UserProgram(main, UserProgram.Kind.GO, null, List.of());
+    serve(program);
+
+    Files.writeString(main, source.formatted("2222"));
+    try (SimulatedModule edited = SimulatedModule.build(program)) {
+      List<JsonNode> run = run(TEST + "&module=" + edited.sha256());
+      assertThat(first(run, "logged").toString()).contains("2222");
+    }
+  }
+
+  @Test
+  @Requires({Tool.GO, Tool.NODE})
+  void goalsOfTheTunedSolutionDoNotApplyToAModule() throws IOException {
+    String test = TEST + "&glomers.part.goal.msgs-per-op=0.125";
+    String address =
+        serve(
+            new UserProgram(GoNodes.moduleFile(), UserProgram.Kind.FILE, null, List.of("durable")));
+
+    assertThat(first(run(test), "end").toString()).contains("\"0.125\"]");
+    assertThat(first(run(address.replace(TEST, test)), "end").toString()).doesNotContain("0.125");
+  }
+
+  @Test
   void serverWithoutAModuleRefusesTheAddressOfAModule() {
     HttpResponse<String> response = get("run?" + TEST + "&module=abc");
     assertThat(response.statusCode()).isEqualTo(400);

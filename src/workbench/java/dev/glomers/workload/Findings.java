@@ -18,8 +18,7 @@ import java.util.function.Predicate;
  * All anomalies are counted, but only the first few of each kind are kept with their evidence.
  */
 public final class Findings {
-  /** A list of anomalies that is at least this long may be incomplete. */
-  public static final int MAX_KEPT_PER_GROUP = 8;
+  private static final int MAX_KEPT_PER_GROUP = 8;
 
   /**
    * The anomalies that share one limit on how many are kept. Anomalies that Maelstrom finds have a

@@ -10,6 +10,7 @@ import dev.glomers.guest.EchoProgram.Behavior;
 import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.history.Anomaly;
 import dev.glomers.output.page.Recording;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
@@ -226,7 +227,8 @@ class ProcessesTest {
     Recording recording = new Recording(Parts.find().ofWorkload("echo"), ECHO, 1, "again");
     Run run = run(Behavior.ECHOES_HTML, ECHO, recording.trace());
     assertThat(run.anomalies()).extracting(Anomaly::kind).contains("wrong-echo");
-    assertThat(recording.finish(run, false).toHtmlReport()).doesNotContain("<script>alert");
+    assertThat(recording.finish(run, false, Figures.NONE).toHtmlReport())
+        .doesNotContain("<script>alert");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.glomers.explanation.Explainer;
 import dev.glomers.history.Anomaly;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.output.files.OutputWriter;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -14,9 +15,13 @@ import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
+import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestCases;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.sweep.Sweep;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -117,9 +122,47 @@ class RecordingTest {
         .contains(": no verdict</title>");
   }
 
+  @Test
+  void reportCountsTheAnomaliesThatItDoesNotList() {
+    // The nodes have no handlers, so each final operation is unanswered. never-ok is one more.
+    Run run =
+        runAndRecord(Simulation.of(Tests.of("g-set", 12, 0, 1, 1), unused -> (cluster, on) -> {}));
+    long unanswered =
+        run.history().orElseThrow().operations().stream()
+            .filter(operation -> operation.isFinal() && !operation.wasRetried())
+            .count();
+
+    assertThat(recording.linesFrom(0))
+        .last()
+        .asString()
+        .contains("\"%d anomalies were found, of which 9 are listed.".formatted(unanswered + 1));
+  }
+
+  @Test
+  void goalsApplyToOurSolutionButNotToTheUsersProgram() {
+    TestSpec ours =
+        TestSpec.of("3b-broadcast")
+            .properties(
+                Map.of("glomers.part.time-limit", "1", "glomers.part.goal.msgs-per-op", "0.001"))
+            .build();
+    UserProgram program = new UserProgram(Path.of("node"), UserProgram.Kind.FILE, null, List.of());
+    Run run = Simulation.of(PART, Tests.of("broadcast", 2, 0, 10, 1)).run(1);
+
+    assertThat(resultOf(ours, run)).contains("misses a goal", "\"0.001\"]");
+    assertThat(resultOf(ours.but().program(program).build(), run)).doesNotContain("goal", "0.001");
+  }
+
+  /** Returns the event that ends the report of a run. */
+  private static String resultOf(TestSpec spec, Run run) {
+    TestCase testCase = TestCases.first(spec);
+    Recording report = OutputWriter.newRecording(testCase, run.seed());
+    List<String> lines = OutputWriter.finish(report, new Sweep(testCase), run).linesFrom(0);
+    return lines.get(lines.size() - 1);
+  }
+
   private Run runAndRecord(Simulation simulation) {
     Run run = simulation.run(1, recording.trace());
-    recording.finish(run, false);
+    recording.finish(run, false, Figures.NONE);
     return run;
   }
 

@@ -4,6 +4,7 @@ import dev.glomers.check.ladder.Trial.Outcome;
 import dev.glomers.check.ladder.Trial.RealRun;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.output.report.FailureReport;
+import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
@@ -46,7 +47,7 @@ public final class FindingFiles {
     Directories.copyFiles(run.logDirectory(), directory.resolve("node-logs"));
     String html =
         run.recording()
-            .finish(outcome.run(), outcome.sweep().isOfficial())
+            .finish(outcome.run(), outcome.sweep().isOfficial(), /* goal= */ Figures.NONE)
             .explain(diagramOf(report), /* isOfAnotherRun= */ false)
             .toHtmlReport();
     TextFiles.replace(directory.resolve("report.html"), html);

@@ -6,6 +6,7 @@ import dev.glomers.output.page.Recording;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.store.JepsenHistory;
 import dev.glomers.output.store.RunWriter;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.JsonLinesTrace;
@@ -77,7 +78,9 @@ public final class OutputWriter {
     if (sweep.verdict() == Verdict.NO_VERDICT) {
       recording.withholdVerdict();
     }
-    return recording.finish(run, sweep.isOfficial());
+    TestCase testCase = sweep.testCase();
+    Figures goal = testCase.spec().program() == null ? testCase.part().goal() : Figures.NONE;
+    return recording.finish(run, sweep.isOfficial(), goal);
   }
 
   /**

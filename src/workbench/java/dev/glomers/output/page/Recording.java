@@ -2,6 +2,7 @@ package dev.glomers.output.page;
 
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.protocol.Json;
@@ -68,9 +69,10 @@ public final class Recording {
    *
    * @param official whether the run was the unchanged official test, so that the part's performance
    *     limits apply
+   * @param goal the performance goals of the nodes
    */
-  public Recording finish(Run run, boolean official) {
-    RunSummary summary = new RunSummary(part, official, hasVerdict, run);
+  public Recording finish(Run run, boolean official, Figures goal) {
+    RunSummary summary = new RunSummary(part, official, goal, hasVerdict, run);
     title += ": " + summary.verdict();
     summary.drawFailure(transcript).ifPresent(own -> explain(own, /* isOfAnotherRun= */ false));
     visualizerTrace.sendResult(summary);

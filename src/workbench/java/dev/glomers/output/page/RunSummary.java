@@ -9,8 +9,8 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.fault.FaultEffects;
-import dev.glomers.workload.Findings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,10 @@ import java.util.Optional;
  *
  * @param official whether the run was the official test, so that the part's performance limits
  *     apply
+ * @param goal the performance goals of the nodes; the user's own program has none
  * @param hasVerdict false if the command does not judge the run, as on a busy machine
  */
-record RunSummary(Part part, boolean official, boolean hasVerdict, Run run) {
+record RunSummary(Part part, boolean official, Figures goal, boolean hasVerdict, Run run) {
   /** Returns whether the run has no anomaly and stays below the limits that apply to it. */
   boolean passed() {
     return run.valid() && run.measured().overLimit(applicableLimits()).isEmpty();
@@ -98,7 +99,7 @@ record RunSummary(Part part, boolean official, boolean hasVerdict, Run run) {
   /** Returns sentences about the number of anomalies, Maelstrom's verdict, and missed bounds. */
   private List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    remarks.add(describeAnomalyCount(run.anomalies().size()));
+    remarks.add(describeAnomalyCount());
     if (!run.valid() && run.passesMaelstrom()) {
       remarks.add("Maelstrom would pass this.");
     }
@@ -108,7 +109,7 @@ record RunSummary(Part part, boolean official, boolean hasVerdict, Run run) {
       for (String violation : measured.overLimit(part.limit())) {
         remarks.add("The run exceeds an official limit: " + violation + ".");
       }
-      for (String violation : measured.overGoal(part.goal())) {
+      for (String violation : measured.overGoal(goal)) {
         remarks.add("The run misses a goal of this project: " + violation + ".");
       }
     } else {
@@ -119,23 +120,33 @@ record RunSummary(Part part, boolean official, boolean hasVerdict, Run run) {
     return remarks;
   }
 
-  /** The checkers keep only the first few anomalies of each kind. */
-  private static String describeAnomalyCount(int count) {
+  private String describeAnomalyCount() {
+    int count = countAnomalies();
+    int listed = run.anomalies().size();
+    String remark = count > listed ? ", of which " + listed + " are listed" : "";
     return switch (count) {
       case 0 -> "No anomalies were found.";
       case 1 -> "One anomaly was found.";
-      default ->
-          (count < Findings.MAX_KEPT_PER_GROUP ? "" : "At least ")
-              + count
-              + " anomalies were found.";
+      default -> count + " anomalies were found" + remark + ".";
     };
+  }
+
+  /**
+   * The checkers keep only the first few anomalies of each kind, but count all of them in a figure
+   * with the kind's name. An anomaly that no checker found, such as a crash, has no figure.
+   */
+  private int countAnomalies() {
+    Map<String, Integer> countByKind = new HashMap<>();
+    run.anomalies().forEach(anomaly -> countByKind.merge(anomaly.kind(), 1, Integer::sum));
+    countByKind.replaceAll(
+        (kind, kept) -> Math.max(kept, run.figures().getOrDefault(kind, 0).intValue()));
+    return countByKind.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   /** Returns one row for each measured figure, with four cells: name, value, limit and goal. */
   private List<List<String>> figureRows() {
     Figures measured = run.measured();
     Figures limit = part.limit();
-    Figures goal = part.goal();
     List<List<String>> rows = new ArrayList<>();
     for (Figure figure : measured.values().keySet()) {
       rows.add(

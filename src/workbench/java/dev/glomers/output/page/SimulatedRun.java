@@ -114,13 +114,11 @@ public record SimulatedRun(
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
     trace.sendSetting(part, simulation.test(), seed(), "", module);
     Run run = simulation.run(seed(), trace);
-    RunSummary summary = new RunSummary(part, official(), /* hasVerdict= */ true, run);
+    RunSummary summary = summarize(run);
     if (!summary.passed()) {
       // Only a failure needs a transcript of all messages, so the run is repeated to record it.
       Transcript transcript = new Transcript();
-      summary =
-          new RunSummary(
-              part, official(), /* hasVerdict= */ true, simulation.run(seed(), transcript));
+      summary = summarize(simulation.run(seed(), transcript));
       summary
           .drawFailure(transcript)
           .ifPresent(diagram -> sink.sendDiagram(diagram, /* isOfAnotherRun= */ false));
@@ -128,5 +126,10 @@ public record SimulatedRun(
     trace.sendResult(summary);
     FirstDetection.findAll(simulation, run, sink::keepAlive).forEach(trace::sendDetection);
     return summary.passed() ? Optional.empty() : Optional.of(run);
+  }
+
+  private RunSummary summarize(Run run) {
+    Figures goal = module == null ? part.goal() : Figures.NONE;
+    return new RunSummary(part, official(), goal, /* hasVerdict= */ true, run);
   }
 }

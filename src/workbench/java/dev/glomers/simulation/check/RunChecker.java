@@ -159,7 +159,7 @@ public final class RunChecker {
     return new CheckResults(
         List.copyOf(anomalies),
         skippedChecks(workload, liveness),
-        figures(workload),
+        figures(workload, liveness),
         clients.workload().hasOwnLatency()
             ? workload.latency()
             : workload.latency().or(stats::latency),
@@ -179,9 +179,10 @@ public final class RunChecker {
     return skipped;
   }
 
-  private Map<String, Number> figures(Findings workload) {
+  private Map<String, Number> figures(Findings workload, Findings liveness) {
     Map<String, Number> figures = new LinkedHashMap<>(workload.figures());
     figures.putAll(world.protocolMonitor().findings().figures());
+    figures.putAll(liveness.figures());
     if (CommonAnomalies.TIMEOUTS.isPossibleIn(test)) {
       figures.putAll(Timeouts.toFigures(clients.history(), clients.workload()));
     }
