@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,6 +99,27 @@ class AgreementIT {
     assertThat(actions).isEqualTo(List.of("4 kill n1"));
   }
 
+  @Test
+  void clickThatIsRepeatedWhileItsRunLoadsInjectsAFaultOnce() throws IOException {
+    List<Route> held = openAndHoldFurtherRuns();
+    kill("n1");
+    kill("n2");
+    // The animation goes on while the server builds the node.
+    tab.page.evaluate("seek(4.5e9)");
+    kill("n1");
+    assertThat(tab.page.evaluate("acts()")).isEqualTo(List.of("4 kill n1", "4 kill n2"));
+
+    tab.page.waitForCondition(() -> held.size() == 2);
+    held.forEach(Route::resume);
+    tab.page.unrouteAll();
+    tab.assertShows("#tables", "n1 is killed", "n2 is killed");
+    for (String label : List.of("Start", "Kill")) {
+      tab.assertShows("#kill", label);
+      tab.page.click("#kill");
+    }
+    assertThat((List<?>) tab.page.evaluate("acts()")).hasSize(4);
+  }
+
   @ParameterizedTest
   @CsvSource({"0, 1", "1, 0"})
   void runsThatArriveInAnyOrderEndAsTheRunOfTheLink(int first, int second) throws IOException {
@@ -135,6 +157,30 @@ class AgreementIT {
     assertThat(tab.clickAndReadClipboard("#link")).contains("kill%20n1").doesNotContain("%20n2");
   }
 
+  @Test
+  void messageOfACompilerKeepsItsLinesAndLeavesRoomForTheRun() throws IOException {
+    String message = "the build failed" + "\n  main.go:7: undefined: x".repeat(60);
+    tab.page.setViewportSize(390, 844);
+    openAndHoldFurtherRuns();
+    tab.page.route(
+        Pattern.compile("/run\\?"),
+        route -> route.fulfill(new Route.FulfillOptions().setStatus(400).setBody(message)));
+
+    kill("n1");
+    assertShowsLinesOf("#slip", message);
+    assertThat(tab.page.locator("#kill")).isInViewport();
+    tab.page.click("#change");
+    tab.page.click("#apply");
+    assertShowsLinesOf("#refusal", message);
+    tab.page.reload();
+    assertShowsLinesOf("#failure", message);
+  }
+
+  private void assertShowsLinesOf(String selector, String message) {
+    tab.assertShows(selector, message);
+    assertThat(tab.page.innerText(selector)).isEqualTo(message);
+  }
+
   /** Returns the list that receives the later requests for runs, as if each waited for a build. */
   private List<Route> openAndHoldFurtherRuns() throws IOException {
     tab.open(PageIT.readUrlFrom(startGlomers("watch", "#" + SHORT_RUN + "&at=4")));
@@ -155,9 +201,10 @@ class AgreementIT {
     Process live = startGlomers((test + " --watch --store=" + store).split(" "));
     tab.page.navigate(PageIT.readUrlFrom(live));
     tab.assertShows("#operations", "has accepted");
-    kill("n1");
+    tab.node("n1").click();
+    tab.page.evaluate("ui.kill.click(); ui.kill.click()");
     tab.assertShows("#kill", "Start");
-    assertThat(tab.clickAndReadClipboard("#command")).contains(" kill n1'");
+    assertThat(tab.clickAndReadClipboard("#command")).containsOnlyOnce(" kill n1'");
     tab.page.click("#kill");
     tab.assertShows("#tables", "You start n1");
 
@@ -222,7 +269,11 @@ class AgreementIT {
   @Test
   void cappedListOfAnomaliesIsNotTakenForTheirNumber() {
     tab.open("part=3c&v=5&solution=textbook-flooding");
-    assertThat(tab.page.locator("#summary")).containsText(Pattern.compile("At least \\d+ anomal"));
+    Matcher counts =
+        Pattern.compile("lost (\\d+),.* missing (\\d+)").matcher(tab.page.textContent("#summary"));
+    assertThat(counts.find()).isTrue();
+    int sum = Integer.parseInt(counts.group(1)) + Integer.parseInt(counts.group(2));
+    tab.assertShows("#summary", ". " + sum + " anomalies were found, of which 16 are listed.");
   }
 
   @Test
@@ -247,17 +298,41 @@ class AgreementIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"#kill", "#peer", "#speed", "#request", "#change", "#first"})
-  void spacePlaysWhateverControlHasTheFocus(String control) {
-    tab.open(SHORT_RUN + "&do=3.5 kill n1&at=4");
+  @ValueSource(strings = {"#kill", "#speed", "#request", "#first", "#change #apply"})
+  void spacePlaysAfterAClickOnAControl(String controls) {
+    tab.open(SHORT_RUN + "&at=4");
     tab.node("n1").click();
+    Stream.of(controls.split(" ")).forEach(tab.page::click);
+    tab.page.waitForFunction("() => !requests.length && !view.goal");
+    // A run with new settings plays at once. At the slowest pace, the run cannot end meanwhile.
+    tab.page.evaluate("view.playing = false; pace(0)");
 
-    tab.page.press(control, "Space");
+    tab.press("Space");
     tab.assertShows("#play", "Stop");
     tab.press("Space");
 
     tab.assertShows("#play", "Play");
     assertThat(tab.clickAndReadClipboard("#link")).doesNotContain("start");
+  }
+
+  @Test
+  void spaceOperatesAControlThatHasTheKeyboardsFocus() {
+    tab.open("part=3c&v=5&solution=textbook-flooding&at=4");
+    tab.page.press("#summary summary", "Space");
+    assertThat(tab.page.locator("#summary details")).hasAttribute("open", "");
+
+    tab.node("n1").press("Space");
+    tab.assertShows("#name", "n1");
+
+    // A button that was clicked gets the key too, once the user has returned to it with Tab.
+    tab.page.click("#kill");
+    tab.assertShows("#kill", "Start");
+    tab.press("Tab", "Shift+Tab", "Space");
+    tab.assertShows("#happenings", "You start n1");
+
+    tab.page.press("#peer", "Space");
+    tab.assertShows("#peer:open");
+    assertThat(tab.page.evaluate("view.playing")).isEqualTo(false);
   }
 
   @Test

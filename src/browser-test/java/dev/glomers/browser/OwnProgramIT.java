@@ -93,6 +93,12 @@ class OwnProgramIT {
     tab.assertShows("#banner", "Your node has changed");
     assertThat(tab.page.evaluate("view.address.get('module')")).isNotEqualTo(firstHash);
     assertThat((String) tab.page.evaluate("JSON.stringify(view.run.events)")).contains("n0: 2222");
+
+    tab.page.click("#toDiagram");
+    tab.assertShows("#sequence svg");
+    assertThat(tab.page.innerText("#screen"))
+        .contains("Your node has changed")
+        .doesNotContain("Task");
   }
 
   @Test

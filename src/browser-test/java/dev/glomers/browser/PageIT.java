@@ -87,6 +87,7 @@ class PageIT {
     int table = sumOf(".traffic td:text-is('servers') + td");
     assertThat(tab.page.textContent(".traffic"))
         .contains("sent " + (table - figure) + " of these messages after", "first " + figure);
+    tab.assertShows(".card:has-text('messages between servers')", table + " in the whole run");
   }
 
   private int sumOf(String selector) {

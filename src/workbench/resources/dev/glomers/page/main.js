@@ -144,8 +144,10 @@ function act(what) {
   if (!mayAct()) return write(ui.slip, "The time for faults and requests is over.");
   if (!isSimulated) return fromServer("do", { method: "POST", body: what }).catch(problem => write(ui.slip, problem.message));
   const next = new URLSearchParams([...view.address].filter(([name, value]) => name !== "do" || timeOf(value) <= view.now));
-  // A double click injects a fault once, although the button has not changed yet.
-  if (!/^(ask|lose) /.test(what) && next.getAll("do").at(-1) === `${exact(view.now)} ${what}`) return;
+  // A button changes only once the page shows its fault. Until then, another click must not inject that fault again.
+  const shownUntil = Math.min(view.run.events[view.index - 1]?.[1] ?? 0, ...requests.map(request => request.from - 1));
+  const isPending = next.getAll("do").some(each => timeOf(each) >= shownUntil && each.endsWith(" " + what));
+  if (isPending && !/^(ask|lose) /.test(what)) return;
   next.append("do", `${exact(view.now)} ${what}`);
   // A later operation's number may be another's in the new run.
   if (view.followed?.operation.time > view.now) next.delete("follow");
@@ -298,15 +300,22 @@ const KEYS = {
 for (const [key, name] of Object.entries(ACT_KEYS)) KEYS[key] = CLICKS[name] = () => possibleActs()[name] && act(possibleActs()[name][1]);
 for (const [name, action] of Object.entries(CLICKS)) ui[name].onclick = action;
 
+const OPERATED_BY_SPACE = "button, summary, select";
+/** A control keeps the focus after a click, and regains it when its dialog closes, but Space must then still play. */
+let clickedControl = null;
+const takesSpace = control => control.matches("#request:not(:placeholder-shown)") || (control.matches(OPERATED_BY_SPACE) && control !== clickedControl);
+
+ui.run.onpointerdown = ({ target }) => { clickedControl = target.closest(OPERATED_BY_SPACE) ?? clickedControl; };
 onkeydown = event => {
   const { key, target } = event;
   if (!view.run || event.ctrlKey || event.metaKey || event.altKey || target.closest("dialog")) return;
+  if (key === "Tab") clickedControl = null;
   // The other keys would act on the hidden animation, and some of them scroll the page.
   if (showsDiagram() && !["d", "?"].includes(key)) return;
   if (!showsDiagram() && KEYS[key]) view.prefersDiagram = false;
   if (key === "Enter" && event.shiftKey && target.matches(".node")) target.onclick(event);
   else if (key === "Escape" && target.matches("input")) target.blur();
-  else if (target.matches(key === " " ? "#request:not(:placeholder-shown)" : "input, select") || !KEYS[key]) return;
+  else if ((key === " " ? takesSpace(target) : target.matches("input, select")) || !KEYS[key]) return;
   else KEYS[key](event);
   event.preventDefault();
 };

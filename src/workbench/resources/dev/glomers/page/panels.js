@@ -152,7 +152,7 @@ function bannerRows(run) {
     ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
     ["Try", suggestion && !isSuggested && !failure && suggestionLink(part, program, suggestion)],
     ["Failure", failure && make("b.bad", failure.sentence)],
-  ].filter(([, content]) => content).map(([label, content]) => make("p", make("b.label", label), " ", make("span", content)));
+  ].filter(([, content]) => content).map(([label, content]) => make(label === "Note" ? "p.notice" : "p", make("b.label", label), " ", make("span", content)));
 }
 
 /** A shrunk test lists its operations and its faults, and no others take place, whatever its rate and its nemesis are. */

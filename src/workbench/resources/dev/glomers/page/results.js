@@ -6,11 +6,17 @@ const table = (heads, rows) =>
   make("table", make("tr", heads.map(each => make("th", each))), rows.map(cells => make("tr", cells.map(each => make("td", each)))));
 const section = (title, ...content) => make("section", make("h2", title), ...content);
 
+/** The figures count only the messages that Maelstrom's test would see, but the nodes go on sending during our further checks. */
+const allServerMessages = result =>
+  Object.entries(result.traffic).filter(([kind]) => kind.startsWith("servers ")).reduce((sum, [, [messages]]) => sum + messages, 0);
+
 function summaryOf({ result, ids, end }) {
   const anomalies = result.anomalies.map(each =>
     make("p", make("b.bad", each.kind), each.beyond_maelstrom && " (Maelstrom does not look for it)", " ", each.words));
-  const figures = [...result.figures, ["messages between servers", count(result.messages)]].map(([name, value, limit, goal]) =>
-    make("div.card", make("small", name), make("b", value), make("small", [limit && "limit " + limit, goal && "goal " + goal].filter(Boolean).join(", "))));
+  const allMessages = allServerMessages(result);
+  const scope = allMessages > result.messages && `until Maelstrom's test would end; ${count(allMessages)} in the whole run`;
+  const figures = [...result.figures, ["messages between servers", count(result.messages), "", "", scope]].map(([name, value, limit, goal, remark]) =>
+    make("div.card", make("small", name), make("b", value), make("small", [limit && "limit " + limit, goal && "goal " + goal, remark].filter(Boolean).join(", "))));
   return [
     make("h2", "The whole run"),
     make("p", `${plural(result.operations, "operation")} in ${Math.round(end / SECOND)} s on ${plural(ids.length, "node")}. `, result.sentences.join(" ")),
@@ -27,8 +33,7 @@ function summaryOf({ result, ids, end }) {
 function tablesOf({ result, steps, notes, faults, logs }) {
   const traffic = Object.entries(result.traffic).sort(([, [a]], [, [b]]) => b - a).map(([kind, [messages, bytes]]) =>
     [kind.replace(/\w+ /, ""), kind.split(" ")[0], count(messages), result.operations > 0 && count(messages / result.operations), count(Math.round(bytes / messages))]);
-  const serverTraffic = Object.entries(result.traffic).filter(([kind]) => kind.startsWith("servers "));
-  const uncounted = serverTraffic.reduce((sum, [, [messages]]) => sum + messages, 0) - result.messages;
+  const uncounted = allServerMessages(result) - result.messages;
   const list = all => [make("ol.events", all.slice(0, LONGEST_LIST).map(step => row(step))),
     all.length > LONGEST_LIST && make("p.hint", `These are the first ${LONGEST_LIST} entries.`)];
   return [
