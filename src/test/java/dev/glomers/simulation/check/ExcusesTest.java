@@ -50,7 +50,7 @@ class ExcusesTest {
   void slowNetworkDoesNotExcuseNodesThatAnswerNoClient() {
     NodeFactory mute = ignoringClients(ExcuseNodes.REGISTERS, When.ALWAYS);
     Run run = run(slowLinKv().nemesis(List.of("partition")), ExcuseNodes.withHeartbeats(mute));
-    assertThat(anomalyKinds(run)).containsExactly("unanswered");
+    assertThat(anomalyKinds(run)).containsExactlyInAnyOrder("unanswered", "never-ok");
   }
 
   @Test

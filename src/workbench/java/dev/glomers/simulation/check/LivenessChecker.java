@@ -117,7 +117,8 @@ final class LivenessChecker implements Checker {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SHORT_TEST));
       return;
     }
-    if (faultsHadEffect) {
+    // The probes run after the faults have ended, so no fault excuses their failure.
+    if (faultsHadEffect && !probesFailed) {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
       return;
     }

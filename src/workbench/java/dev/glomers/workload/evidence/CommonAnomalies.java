@@ -162,7 +162,7 @@ public final class CommonAnomalies {
   public static final AnomalyKind NEVER_OK =
       ANOMALIES
           .kind("never-ok", FAILED_OPERATION, AT_THE_END)
-          .meaning("No operation of some type succeeded, although no fault had an effect.")
+          .meaning("No operation of some type succeeded, and no fault explains that.")
           .basis(
               new Requirement(
                   Source.maelstromCode("core.clj"),
