@@ -67,15 +67,6 @@ class RefusalTest {
     static class ByProperty implements Service {}
   }
 
-  static class Implied extends NeedsService {
-    static class Producer {
-      @Singleton
-      Service service() {
-        return new Service() {};
-      }
-    }
-  }
-
   static class UnknownStore extends Idle {
     @Inject
     @Store("my-kv")
@@ -170,14 +161,5 @@ class RefusalTest {
   void exclusionOfOtherBeansIsNotRefused(String patterns) {
     Part excluding = part.with(Map.of("quarkus.arc.exclude-types", patterns));
     assertThatNoException().isThrownBy(() -> Wiring.of(excluding, Echo.class));
-  }
-
-  @Test
-  void methodThatIsAProducerOnlyByDefaultIsRefusedIfAPropertyTurnsThatOff() {
-    Part strict = part.with(Map.of("quarkus.arc.auto-producer-methods", "false"));
-    assertThatNoException()
-        .isThrownBy(() -> Wiring.of(part, Implied.class, Implied.Producer.class));
-    assertThatThrownBy(() -> Wiring.of(strict, Implied.class, Implied.Producer.class))
-        .hasMessageContaining("add @Produces");
   }
 }

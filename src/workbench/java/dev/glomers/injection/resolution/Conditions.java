@@ -12,7 +12,6 @@ import io.quarkus.arc.profile.UnlessBuildProfile;
 import io.quarkus.arc.properties.IfBuildProperty;
 import io.quarkus.arc.properties.UnlessBuildProperty;
 import io.quarkus.runtime.LaunchMode;
-import jakarta.enterprise.inject.Produces;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
 record Conditions(Part part) {
   private static final String SELECTED_ALTERNATIVES = "quarkus.arc.selected-alternatives";
   private static final String EXCLUDE_TYPES = "quarkus.arc.exclude-types";
-  private static final String AUTO_PRODUCERS = "quarkus.arc.auto-producer-methods";
 
   /**
    * Returns whether a real node could inject a bean.
@@ -43,11 +41,6 @@ record Conditions(Part part) {
     if (bean.declaringBean().orElse(bean) instanceof ClassBean owner
         && isExcluded(owner.beanClass())) {
       throw InjectionException.unsupported(bean, EXCLUDE_TYPES, "remove the bean with @Vetoed");
-    }
-    if (bean.declaringBean().isPresent()
-        && bean.annotations().stream().noneMatch(Produces.class::isInstance)
-        && propertyEquals(AUTO_PRODUCERS, "false", /* ifMissing= */ false)) {
-      throw InjectionException.unsupported(bean, AUTO_PRODUCERS, "add @Produces");
     }
   }
 
