@@ -117,8 +117,8 @@ final class LivenessChecker implements Checker {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SHORT_TEST));
       return;
     }
-    // The probes run after the faults have ended, so no fault excuses their failure.
-    if (faultsHadEffect && !probesFailed) {
+    // No fault excuses the failure of probes that ran after all faults had ended.
+    if (faultsHadEffect && !(probesFailed && endState.allNodesRecovered())) {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
       return;
     }
