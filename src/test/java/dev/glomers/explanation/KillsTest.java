@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,21 @@ class KillsTest {
   void killOfANodeThatKeepsItsDataInMemoryIsNamed(String partName, String challenge, long seed) {
     Part part = inMemory(partName, challenge);
     assertNamesKill(explain(Simulation.of(part, shortTest(part)), seed, "n1"));
+  }
+
+  @Test
+  void earlierKillIsNotBlamedForAMessageThatALaterKillHasDropped() {
+    Part part = inMemory("3b-broadcast", "textbook-flooding");
+    List<Intervention> kills =
+        Stream.of("0.001 kill n1", "0.002 start n1", "0.003 kill n1")
+            .map(Intervention::parse)
+            .toList();
+    OfficialTest test = shortTest(part).but().nodeCount(2).timeLimit(8).build();
+    Simulation simulation = Simulation.of(part, test).with(kills);
+
+    assertThat(ExplainedRun.checked(simulation, 1, Figures.NONE).explanation().orElseThrow())
+        .asString()
+        .contains("n1 was killed at 0.003 s, and so never received");
   }
 
   /** The kill must come before a counter's node has gossiped its last add. */

@@ -124,7 +124,7 @@ final class ValueFacts {
 
   /**
    * Finds the reply with which a killed node had acknowledged the data, or else the last message
-   * with the value for that node. Returns empty if the value reached the node after the kill.
+   * with the value for that node. Returns empty if that message was for a later incarnation.
    *
    * @param countsOwnReply whether the node's reply counts even if other servers had decided it
    */
@@ -139,8 +139,7 @@ final class ValueFacts {
             .filter(carrier -> carrier.dropReason().orElse("dead").equals("dead"))
             .filter(carrier -> carrier.droppedNanos() >= kill.timeNanos())
             .reduce((earlier, later) -> later);
-    if (delivery.stream()
-        .anyMatch(last -> last.hasArrived() && last.arrivedNanos() > kill.timeNanos())) {
+    if (delivery.isPresent() && isForLaterIncarnation(delivery.get(), kill)) {
       return Optional.empty();
     }
     return findEarlierCalls(kill)
@@ -153,6 +152,15 @@ final class ValueFacts {
         .filter(reply -> reply.src().equals(kill.node()) && reply.sentNanos() <= kill.timeNanos())
         .findFirst()
         .or(() -> delivery);
+  }
+
+  /** Returns whether a message arrived or was lost only after a killed node had restarted. */
+  private boolean isForLaterIncarnation(RecordedMessage message, Transition kill) {
+    long lostNanos = message.wasDropped() ? message.droppedNanos() : message.sentNanos();
+    long endNanos = message.hasArrived() ? message.arrivedNanos() : lostNanos;
+    return focus.run().transcript().transitions().stream()
+        .filter(start -> start.name().equals("started") && start.node().equals(kill.node()))
+        .anyMatch(start -> kill.timeNanos() <= start.timeNanos() && start.timeNanos() <= endNanos);
   }
 
   /** Returns the calls whose data the failing call had to reflect: for a sum, the last add. */
