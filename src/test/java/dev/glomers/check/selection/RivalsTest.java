@@ -150,9 +150,10 @@ class RivalsTest {
     "template, SYNTAX, echo, OK",
     "cmd/skeleton, dies:1, node, OK",
     "tools/load, LIBRARY, echo, OK",
-    "examples/node, solves:1 BUG, echo, ERROR",
-    "examples/echo, SYNTAX, echo-old, ERROR",
-    "example/node, SYNTAX, example/echo-old, ERROR",
+    "template/node, solves:1 BUG, echo, ERROR",
+    "templates/echo, SYNTAX, echo-old, ERROR",
+    "template/node, SYNTAX, template/echo-old, ERROR",
+    "playground, SYNTAX, old, ERROR",
     "node, SYNTAX, echo, ERROR"
   })
   void programThatAnswersNothingIsNoRivalIfItsPathCallsItALeftover(

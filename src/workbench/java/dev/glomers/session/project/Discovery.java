@@ -124,8 +124,7 @@ public final class Discovery {
 
   /**
    * Returns whether a probed program is a template or a tool. Such a program behaves like a broken
-   * node, so only its path tells. A word that all paths have, as in {@code com/example}, tells
-   * nothing.
+   * node, so only its path tells. A word that all paths have tells nothing.
    */
   private boolean isLeftover(UserProgram node) {
     return probeOf(node).answered().isEmpty()

@@ -35,9 +35,9 @@ record ProgramNames(Path root) {
   private static final Pattern OTHER_WORKLOAD =
       Pattern.compile("\\b(pn ?counter|g ?set|list append|datomic)\\b");
 
-  /** Matches a word for a template or a tool. A node for unique IDs may be called a generator. */
+  /** Matches a word for a template or a tool, with which people do not name a real node. */
   private static final String TEMPLATE_OR_TOOL =
-      "(template|skeleton|boilerplate|scaffold|stub|sample|example|playground|tool|bench(mark)?|harness)s?";
+      "(template|skeleton|boilerplate|scaffold|stub|tool|bench(mark)?|harness)s?";
 
   /** Matches a word that people join to others without a separator, as in {@code multinode}. */
   private static final String JOINED_WORD =

@@ -188,7 +188,7 @@ public final class ProgramSearch {
     for (Path path : programs) {
       UserProgram program = programAt(path, Kind.GO, null);
       // In a project of another language, a Go file without a module is a sample or a leftover.
-      // Beside Go modules, so is a file that cannot be built, unless it is named for a challenge.
+      // The same holds in a Go project if the file needs a module, and its path names no challenge.
       boolean mayBeStray = !names.namesAnyChallenge(program) && contains(path, GO_DEPENDENCY);
       String manifests = "pom.xml|build.gradle(.kts)?|Cargo.toml" + (mayBeStray ? "|go.mod" : "");
       if (!GoPackages.isInModule(path) && hasFile(manifests)) {
