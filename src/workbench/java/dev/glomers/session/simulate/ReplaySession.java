@@ -49,7 +49,7 @@ public final class ReplaySession {
           !settings.plan().isSweep()
               && spec.equals(saved.toSpec(program).but().properties(spec.properties()).build());
       Optional<ModuleReplay> inexact =
-          ModuleReplay.ifInexact(saved, module).filter(unused -> isSavedTest);
+          isSavedTest ? ModuleReplay.ifInexact(saved, module) : Optional.empty();
       ToIntFunction<OfficialTest> variation =
           test -> inexact.map(replay -> replay.findFailingVariation(test)).orElse(0);
       // Only a replay finds the timing with which a changed module still fails, so the suggested
