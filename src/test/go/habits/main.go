@@ -33,8 +33,7 @@ func practice(now string) bool {
 	}
 	err := actions[action](operand)
 	if err != nil && reaction == "exit" {
-		// The simulator must not depend on the text of the error.
-		os.Exit(1)
+		log.Fatal(err)
 	}
 	return err == nil || reaction == "ignore"
 }

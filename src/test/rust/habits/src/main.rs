@@ -33,8 +33,8 @@ fn practice(node: &mut Node, now: &str) -> bool {
         return true;
     }
     let result = node.perform(action, &expand(args.get(5).map_or("", String::as_str)));
-    if result.is_err() && reaction == "exit" {
-        // The simulator must not depend on the text of the error.
+    if let (Err(error), "exit") = (&result, reaction.as_str()) {
+        eprintln!("{error}");
         process::exit(1);
     }
     result.is_ok() || reaction == "ignore"

@@ -11,6 +11,7 @@ import dev.glomers.workload.evidence.SourceLine;
 import dev.glomers.workload.evidence.StderrExcerpt;
 import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -127,17 +128,23 @@ final class WasmLimits {
   }
 
   /**
-   * Throws if a run has failed while a node had a doubt. The failure may then be a flaw of the
-   * simulator, which only imitates the machine.
+   * Throws if a node has crashed or has failed operations while it had a doubt. The failure may
+   * then be a flaw of the simulator, which only imitates the machine. A doubt excuses no wrong
+   * data.
    *
    * @param doubt the node's {@linkplain Step.Result#doubt doubt}
    */
   static void checkDoubt(String node, String doubt, List<Anomaly> anomalies) {
-    Optional<Anomaly> failure = anomalies.stream().filter(each -> !each.isWeakness()).findFirst();
-    if (!doubt.isEmpty() && failure.isPresent()) {
+    Optional<Anomaly> gravest =
+        anomalies.stream()
+            .filter(anomaly -> !anomaly.isWeakness())
+            .min(Comparator.comparing(AnomalyKinds::gravityOf));
+    if (!doubt.isEmpty()
+        && gravest.isPresent()
+        && !AnomalyKinds.gravityOf(gravest.get()).isAboutData()) {
       throw limit(
           "the run failed (%s), but the simulator may be the cause, because %s %s"
-              .formatted(failure.get().evidence().summary(), node, Quotes.abbreviate(doubt)));
+              .formatted(gravest.get().evidence().summary(), node, Quotes.abbreviate(doubt)));
     }
   }
 

@@ -117,7 +117,7 @@ function recordRefusal({ memory, refusals }, descriptor, stackPointer) {
   if (request !== undefined) {
     refusals.add(request);
   } else if (descriptor === TIME_ZONE_DESCRIPTOR) {
-    refusals.doubts.add("time zone", "could not load a time zone", true);
+    refusals.doubts.add("time zone", "could not load a time zone");
   } else if (descriptor === GETENV_DESCRIPTOR) {
     // The only argument is the name, a string.
     const address = argumentWord(memory, stackPointer, 0);

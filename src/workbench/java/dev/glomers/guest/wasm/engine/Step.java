@@ -99,8 +99,8 @@ public final class Step {
    * @param detail the text of a trap, or the name of the responsible function; may be empty
    * @param refusal the first request that the engine has refused the node during this run, and that
    *     a native process would be granted, such as "start a program"; empty if there is none
-   * @param doubt the first reason why the node might fail this run only because it is simulated,
-   *     such as "could not create /tmp/logs/n0.log"; empty if there is none
+   * @param doubt the first reason why the node might crash or fail operations only because it is
+   *     simulated, such as "could not create /tmp/logs/n0.log"; empty if there is none
    * @param observations the report of the language's adapter about the guest's threads; empty if
    *     there is none
    */

@@ -1,15 +1,11 @@
-// Records why a node might fail only because it is simulated. The engine's imitation of the machine
-// is never exact, so a run that fails while a node has a doubt has no verdict. A run that passes
-// keeps its verdict, which distinguishes a doubt from a refusal.
-
-import { isWaiting } from "./wire.mjs";
-
-/** @import { StepEnd } from "./wire.mjs" */
+// Records why a node might crash, or fail to serve its clients, only because it is simulated. The
+// engine's imitation of the machine is never exact, so such a failure has no verdict while a node
+// has a doubt. Any other run keeps its verdict, which distinguishes a doubt from a refusal.
 
 /** The doubts about one node during one run. Recording a doubt has no effect on the guest. */
 export class Doubts {
-  /** Whether any incarnation of the node has answered `init`, and has then waited for more input. */
-  #hasStarted = false;
+  /** Whether any incarnation of the node has read from stdin. */
+  hasReadInput = false;
 
   /**
    * Maps the subject of each doubt, such as a path, to that doubt, in the order of their occurrence.
@@ -27,9 +23,9 @@ export class Doubts {
    * @param {string} subject
    * @param {string} description words that follow the name of the node
    * @param {boolean} isOptional whether the doubt ends if the node goes on to answer `init`. At
-   *     their start, many programs and libraries look for something that they can do without.
+   *     their start, many programs look for a file that they can do without.
    */
-  add(subject, description, isOptional) {
+  add(subject, description, isOptional = false) {
     if (this.#doubts.get(subject)?.isOptional !== false) {
       this.#doubts.set(subject, { description, isOptional });
     }
@@ -40,17 +36,9 @@ export class Doubts {
     this.#doubts.delete(subject);
   }
 
-  /**
-   * @param {StepEnd} reason
-   * @param {Uint8Array} stdout the output of the step
-   */
-  onStepEnd(reason, stdout) {
-    const mayMatter = !this.#hasStarted || this.#doubts.size > 0;
-    if (!isWaiting(reason) && reason.value !== 0n && !this.#hasStarted) {
-      // A program examines its surroundings at its start, often in ways that need no system call.
-      this.add("start", "crashed while it was starting", false);
-    } else if (isWaiting(reason) && mayMatter && Buffer.from(stdout).includes('"init_ok"')) {
-      this.#hasStarted = true;
+  /** @param {Uint8Array} stdout the output of a step that the node has survived */
+  removeOptionalIfStarted(stdout) {
+    if (this.#doubts.size > 0 && Buffer.from(stdout).includes('"init_ok"')) {
       this.#doubts = new Map([...this.#doubts].filter(([, doubt]) => !doubt.isOptional));
     }
   }

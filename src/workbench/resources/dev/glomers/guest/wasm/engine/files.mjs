@@ -198,8 +198,8 @@ export class FileSystem {
   #prepareCreation(path, isDirectory) {
     const parent = this.#find(posix.dirname(path));
     if (parent === undefined) {
-      // A node that overlooks this error may later miss the data that it has written.
-      this.#refusals.doubts.add(path, `could not create ${path}`, false);
+      // A node that overlooks this error may fail much later, when it writes to the file.
+      this.#refusals.doubts.add(path, `could not create ${path}`);
     }
     failUnless(parent !== undefined, Errno.NOENT);
     failUnless(parent.isDirectory, Errno.NOTDIR);

@@ -253,7 +253,9 @@ export class Guest {
     const fromAdapter = this.hooks.onStepEnd?.();
     const sizeMib = this.exports.memory === undefined ? 0 : this.memory.buffer.byteLength >>> 20;
     const stdout = this.stdout.take(this.stdout.length);
-    this.refusals.doubts.onStepEnd(reason, stdout);
+    if (isWaiting(reason)) {
+      this.refusals.doubts.removeOptionalIfStarted(stdout);
+    }
     return this.#suspension.endStep({
       outcome: tookTooLong ? Outcome.SPINS : reason.outcome,
       value: reason.value,

@@ -5,7 +5,8 @@ import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { dirname } from "node:path";
 import { Doubts } from "./doubts.mjs";
-import { GUEST_DIRECTORY, GUEST_ENVIRONMENT, GUEST_FILES, HOME_DIRECTORY } from "./environment.mjs";
+import { DATA_DIRECTORY, GUEST_DIRECTORY, HOME_DIRECTORY } from "./environment.mjs";
+import { GUEST_ENVIRONMENT, GUEST_FILES } from "./environment.mjs";
 
 const IN_GUEST_DIRECTORY = new RegExp(`^${GUEST_DIRECTORY}(?=/)`);
 
@@ -15,12 +16,10 @@ const DISPENSABLE_PATHS = [GUEST_DIRECTORY, tmpdir(), "/dev", ...GUEST_FILES.key
 /**
  * The files that describe the machine. Libraries read them to label a log or an ID, and go on
  * without them. A guest that misses such a file is therefore refused nothing, and only has a doubt.
+ * The kernel's random values are an exception, because a node's IDs may depend on them.
  */
 const SYSTEM_FILE =
-  /^\/(?:proc\/|sys\/|etc\/(?:passwd|group|hostname|machine-id|os-release|localtime|timezone)$)/;
-
-/** The system files that may differ between nodes, so that a node's IDs may depend on them. */
-const CHANGING_FILE = /^\/proc\/(?!self\/(?:cpuset|cgroup|mountinfo)$)/;
+  /^\/(?:proc\/(?!.*random)|sys\/|etc\/(?:passwd|group|hostname|machine-id|os-release|localtime)$)/;
 
 /**
  * Runtimes and logging libraries read these variables by themselves, to format a log or a stack
@@ -38,7 +37,7 @@ export class Refusals {
    */
   #descriptions = new Map();
 
-  /** The lesser differences from a native process, which concern only a run that fails. */
+  /** The lesser differences from a native process, which concern only a node that fails. */
   doubts = new Doubts();
 
   /**
@@ -86,7 +85,7 @@ export class Refusals {
     const hostPath = this.findOnHost(path);
     if (hostPath !== undefined) {
       this.#addHiddenFile(path, hostPath);
-    } else if (!this.removedPaths.has(path)) {
+    } else if (!this.removedPaths.has(path) && !isWithin(path, DATA_DIRECTORY)) {
       this.doubts.add(path, `could not find ${path}`, true);
     }
   }
@@ -118,7 +117,7 @@ export class Refusals {
   /** @type {(subject: string, hostPath: string) => void} */
   #addHiddenFile(subject, hostPath) {
     if (SYSTEM_FILE.test(hostPath)) {
-      this.doubts.add(hostPath, `could not read ${hostPath}`, !CHANGING_FILE.test(hostPath));
+      this.doubts.add(hostPath, `could not read ${hostPath}`);
     } else {
       this.#descriptions.set(subject, `use this machine's file ${hostPath}`);
     }

@@ -31,7 +31,7 @@ export function wasiImports(guest, suspendable) {
   ];
   const imports = WebAssembly.Module.imports(guest.program.module).map(({ name }) => {
     const refuse = () => {
-      guest.refusals.doubts.add(name, `could not make the system call ${name}`, true);
+      guest.refusals.doubts.add(name, `could not make the system call ${name}`);
       return Errno.NOSYS;
     };
     const provider = providers.find((each) => typeof Reflect.get(each, name) === "function");
