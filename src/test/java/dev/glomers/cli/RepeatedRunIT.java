@@ -152,7 +152,7 @@ class RepeatedRunIT {
       terminal.options.add("--parts=parts");
     }
     for (Source source : Source.values()) {
-      terminal.set(source, settings.get(source.ordinal()));
+      terminal.set(source, settings.remove(0));
     }
     return terminal;
   }

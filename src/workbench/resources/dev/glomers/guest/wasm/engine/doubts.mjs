@@ -8,7 +8,7 @@ export class Doubts {
   hasReadInput = false;
 
   /**
-   * Maps the subject of each doubt, such as a path, to that doubt, in the order of their occurrence.
+   * Maps the subject of each doubt, such as a path, to that doubt. The oldest doubt comes first.
    *
    * @type {Map<string, { description: string, isOptional: boolean }>}
    */
