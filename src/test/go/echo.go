@@ -3,6 +3,7 @@ package main
 import (
 	"log"
 	"math/rand"
+	"os"
 	"time"
 )
 
@@ -18,6 +19,13 @@ func beforeEcho(action func()) func(*Node) {
 			return Body{"echo": request["echo"]}
 		}
 	}
+}
+
+// strictEcho goes on without its log, but exits on the request of another challenge.
+func strictEcho(n *Node) {
+	_, _ = os.Create("no-such-directory/echo.log")
+	echo(n)
+	n.Handlers["generate"] = func(Body) Body { panic("no handler") }
 }
 
 func writeToNilMap() {

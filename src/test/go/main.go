@@ -27,6 +27,7 @@ var behaviors = map[string]func(*Node){
 	"pid-ids":        idsFromProcessID,
 	"busy-wait":      busyWait,
 	"polling-echo":   pollingEcho,
+	"strict-echo":    strictEcho,
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,

@@ -58,6 +58,13 @@ class SimulateModuleTest extends ModuleFixture {
 
   @Test
   @Tag("long")
+  void exitOnTheRequestOfAnotherPartIsNoFailureToDoubt() throws IOException {
+    assertThat(outputWithStatus(0, simulate("strict-echo", "all --time-limit 1")))
+        .contains("1-echo valid");
+  }
+
+  @Test
+  @Tag("long")
   void correctNodePassesSwarmTesting() throws IOException {
     assertThat(outputWithStatus(0, simulate("counter", COUNTER + " --swarm --seeds 2")))
         .contains(" valid (2 seeds)");

@@ -34,7 +34,7 @@ public abstract class ProgramNode extends ServerNode {
   private int startCount;
 
   /** Whether the latest incarnation has replied to {@code init}. */
-  private boolean ready;
+  protected boolean ready;
 
   /** Whether the node was paused since the timer for {@code init} last started. */
   private boolean pausedDuringInit;

@@ -107,7 +107,8 @@ final class RefusalProbe {
             .build();
     Sender sender = new Sender(request);
     Reaction reaction = new Reaction();
-    TestRunner runner = program.runner(simulation -> simulation.directed(sender::connect));
+    TestRunner runner =
+        program.runner(simulation -> simulation.probing().directed(sender::connect));
     reaction.finish(runner.run(idleTest, SEED, Trace.all(listener, reaction, sender)));
     return reaction;
   }

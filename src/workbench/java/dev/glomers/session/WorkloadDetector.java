@@ -8,6 +8,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.TestPool.Repeatable;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,7 +99,7 @@ public final class WorkloadDetector {
       throws IOException {
     try (TestPool pool = new TestPool()) {
       Map<Part, Repeatable<Probe>> probes =
-          submitProbes(pool, program.runner(UnaryOperator.identity()), parts);
+          submitProbes(pool, program.runner(Simulation::probing), parts);
       if (!awaitStart(probes)) {
         return new Reactions(List.of(), parts);
       }

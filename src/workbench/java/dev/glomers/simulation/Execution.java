@@ -95,6 +95,9 @@ final class Execution {
   /** The reason why the run is ending early, or null if it is not. */
   private @Nullable EarlyEnd earlyEnd;
 
+  /** Whether the run is {@linkplain Simulation#probing a probe}, which gives no verdict. */
+  boolean isProbe;
+
   /** The interventions whose times count from the start of the main phase. */
   private final List<Intervention> deferredInterventions = new ArrayList<>();
 
@@ -223,7 +226,9 @@ final class Execution {
   Run runWithoutHistory() {
     try {
       Run run = runAndCheck();
-      servers.nodes().forEach(node -> node.requireFairRun(test.workload(), run.anomalies()));
+      servers
+          .nodes()
+          .forEach(node -> node.requireFairRun(test.workload(), run.anomalies(), isProbe));
       if (!run.valid()) {
         servers.requestThreadDumps();
       }

@@ -79,6 +79,7 @@ public final class Simulation {
   private OptionalLong maxEventsPerSecond = OptionalLong.empty();
 
   private boolean provokesWeaknesses;
+  private boolean isProbe;
 
   /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
   private @Nullable Predicate<String> endsRunEarly;
@@ -236,6 +237,14 @@ public final class Simulation {
   }
 
   /**
+   * Returns a simulation that only finds out which requests the nodes know. A node may exit on any
+   * other request, so such an exit is no failure that the platform would have to vouch for.
+   */
+  public Simulation probing() {
+    return modifiedCopy(copy -> copy.isProbe = true);
+  }
+
+  /**
    * Returns a copy whose runs end soon after a violation is certain, which means that no
    * continuation of the run could be valid. The clients then start no more operations, and the
    * nodes get one more second to finish their work. Such a run is checked for safety only, and
@@ -336,6 +345,7 @@ public final class Simulation {
     execution.limitMainPhase(mainPhaseLimitNanos);
     finalOperationsLimitNanos.ifPresent(execution::limitFinalOperations);
     maxEventsPerSecond.ifPresent(execution::limitEventsPerSecond);
+    execution.isProbe = isProbe;
     if (provokesWeaknesses) {
       execution.provokeWeaknesses();
     }
@@ -389,6 +399,7 @@ public final class Simulation {
     copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
     copy.maxEventsPerSecond = maxEventsPerSecond;
     copy.provokesWeaknesses = provokesWeaknesses;
+    copy.isProbe = isProbe;
     copy.endsRunEarly = endsRunEarly;
     return copy;
   }

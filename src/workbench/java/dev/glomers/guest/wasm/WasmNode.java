@@ -201,9 +201,9 @@ final class WasmNode extends ProgramNode {
   }
 
   @Override
-  public void requireFairRun(String workload, List<Anomaly> anomalies) {
+  public void requireFairRun(String workload, List<Anomaly> anomalies, boolean isProbe) {
     WasmLimits.checkRefusal(id(), refusal);
-    WasmLimits.checkDoubt(id(), doubt, anomalies);
+    WasmLimits.checkDoubt(id(), isProbe && ready ? "" : doubt, anomalies);
     WasmLimits.checkDuplicateIds(workload, anomalies, language.limits());
     cluster
         .throttle()

@@ -127,7 +127,8 @@ public final class SimulateSession {
     try (SimulatedModule module = SimulatedModule.build(program)) {
       SimulateSession session = new SimulateSession(spec, settings, module);
       boolean selectsAll = spec.part().equals(PartSelector.ALL);
-      TestRunner probe = (test, seed, trace) -> module.simulation(test, 0).run(seed, trace);
+      TestRunner probe =
+          (test, seed, trace) -> module.simulation(test, 0).probing().run(seed, trace);
       return session.run(
           selectsAll
               ? WorkloadDetector.selectAndAnnounce(program.path().toString(), probe, parts)

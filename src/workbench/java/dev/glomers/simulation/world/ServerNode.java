@@ -87,10 +87,11 @@ public abstract class ServerNode {
   /**
    * Called at the end of every run.
    *
+   * @param isProbe whether the run has only asked which requests the node knows
    * @throws CannotSimulateException if a limit of this node's platform may have caused the
    *     anomalies, or may have hidden others
    */
-  public void requireFairRun(String workload, List<Anomaly> anomalies) {}
+  public void requireFairRun(String workload, List<Anomaly> anomalies, boolean isProbe) {}
 
   /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
   protected boolean isReady() {
