@@ -47,9 +47,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Those reads are no atomic snapshot, so they can find a new item of one node and miss its cause
  * among the items of another. If the application wants the causal order, each write therefore
- * includes the items from peers too. One node's chunks then hold a state of that node, and a union
- * of such states lacks no cause. Such a write cannot be split, so the live items that arrive
- * between two writes must stay below 63 MiB, or no node can read the chunk again.
+ * includes the items from peers too. One node's chunks then hold a prefix of that node's arrivals,
+ * and a union of such prefixes lacks no cause.
+ *
+ * <p>If the application drops items, a write cannot be split. The live items that arrive between
+ * two writes must then stay below 63 MiB, or no node can read the chunk again.
  */
 public final class KvPersister {
   /**
@@ -233,8 +235,8 @@ public final class KvPersister {
       items.removeIf(this::isReplaced);
       long bytes = items.stream().mapToLong(Arrival::encodedSize).sum();
       int arrivalCount = replica.arrivalCount();
-      // A write must not separate a dropped item from its replacement, or an item from its causes.
-      boolean isIndivisible = storesCauses || replica.dropsItems();
+      // A write must not separate a dropped item from its replacement.
+      boolean isIndivisible = replica.dropsItems();
       for (Arrival arrival : replica.arrivalsAfter(coveredCount)) {
         if (!belongsInChunk(arrival)) {
           continue;
