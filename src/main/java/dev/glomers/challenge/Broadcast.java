@@ -45,7 +45,7 @@ import java.util.concurrent.CompletionStage;
  *       interval later.
  *   <li>{@code Leaf.sendTime} picks the moment at which the outbox sends the batch to the hub.
  *   <li>The hub forwards the value with its next batches, at {@code Hub.sendTime}.
- *   <li>At each other node, {@link ReplicatedSet#take} receives the value.
+ *   <li>At each other node, {@link ReplicatedSet#apply} receives the value.
  * </ol>
  *
  * <p>In parts 3b and 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d

@@ -138,23 +138,26 @@ public final class Counter implements Challenge {
         return replication.failOnFullDisk(replication.whenAllReplicated(), ErrorCode.CRASH);
       }
       // The gossip engine may switch a running node to a new incarnation, which starts at zero.
-      String incarnation = replication.incarnation();
       BigInteger previous =
-          ownTotal != null && ownTotal.incarnation().equals(incarnation)
+          ownTotal != null && ownTotal.incarnation().equals(replication.incarnation())
               ? ownTotal.value()
               : BigInteger.ZERO;
-      Total total =
-          new Total(incarnation, replication.length(incarnation) + 1, previous.add(delta));
-      CompletionStage<Void> acknowledged = replication.add(Json.of(total.value()));
-      ownTotal = total;
-      return replication.failOnFullDisk(acknowledged.thenRun(() -> merge(total)), ErrorCode.CRASH);
+      CompletionStage<Void> acknowledged = replication.add(Json.of(previous.add(delta)));
+      return replication.failOnFullDisk(acknowledged, ErrorCode.CRASH);
     }
 
-    /** Receives a total from another node's log, or from an earlier run of this node. */
+    /** Hides this node's new total until it is acknowledged, so that a read never has to wait. */
     @Override
-    public void take(String incarnation, int position, Json item) {
-      if (!item.isNull()) {
-        merge(new Total(incarnation, position, item.as(BigInteger.class)));
+    public void apply(String incarnation, int position, Json item) {
+      if (item.isNull()) {
+        return;
+      }
+      Total total = new Total(incarnation, position, item.as(BigInteger.class));
+      if (incarnation.equals(replication.incarnation())) {
+        ownTotal = total;
+        replication.whenAllReplicated().thenRun(() -> merge(total));
+      } else {
+        merge(total);
       }
     }
 
@@ -172,6 +175,12 @@ public final class Counter implements Challenge {
     @Override
     public boolean replaceOthers() {
       return true;
+    }
+
+    /** A total depends on no other log. */
+    @Override
+    public boolean wantCausalOrder() {
+      return false;
     }
 
     @Override

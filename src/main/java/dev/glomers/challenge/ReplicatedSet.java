@@ -36,8 +36,7 @@ public final class ReplicatedSet implements Items {
    */
   public CompletionStage<Void> add(Json value) {
     // A repeated value becomes an item too, because the first copy may not meet the level yet.
-    CompletionStage<Void> acknowledged = replication.add(value);
-    return replication.failOnFullDisk(acknowledged.thenRun(() -> merge(value)), ErrorCode.CRASH);
+    return replication.failOnFullDisk(replication.add(value), ErrorCode.CRASH);
   }
 
   /** Returns a copy of the set's values, in the order in which they were added at this node. */
@@ -45,10 +44,20 @@ public final class ReplicatedSet implements Items {
     return new ArrayList<>(valuesInOrder);
   }
 
-  /** Receives a value that another node has added. */
+  /** Hides a client's new value until it is acknowledged, so that a read never has to wait. */
   @Override
-  public void take(String incarnation, int position, Json value) {
-    merge(value);
+  public void apply(String incarnation, int position, Json value) {
+    if (incarnation.equals(replication.incarnation())) {
+      replication.whenAllReplicated().thenRun(() -> merge(value));
+    } else {
+      merge(value);
+    }
+  }
+
+  /** Set union is commutative, so the values may arrive in any order. */
+  @Override
+  public boolean wantCausalOrder() {
+    return false;
   }
 
   private void merge(Json value) {

@@ -41,8 +41,8 @@ import java.util.function.Supplier;
  *
  * final class Values implements Items {
  *   Values(Replication replication) { ... }  // Call replication.add(item) to publish an item.
- *   // Receives other nodes' items.
- *   public void take(String incarnation, int position, Json item) { ... }
+ *   // Receives the items of all nodes, including this node's own.
+ *   public void apply(String incarnation, int position, Json item) { ... }
  * }
  * }</pre>
  *

@@ -4,14 +4,20 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Observed;
 
 /**
- * The application's side of the gossip engine: callbacks that receive the items which other nodes
- * added. After a restart, the callbacks also receive the items that this node added earlier.
+ * The application's side of the gossip engine: the replicated state, which changes only when the
+ * engine passes it an item.
  */
 public interface Items extends Observed {
   /**
-   * The engine calls this method to deliver one item. Each item is delivered at most once, and the
-   * items of one log are delivered in order. An item is skipped only if it was dropped before it
-   * reached this node.
+   * The engine calls this method once for each item: the items of other nodes, the items that a
+   * restarted node recovers, and each new item of this node, before {@link Replication#add}
+   * returns. An item is skipped only if it was dropped before it reached this node.
+   *
+   * <p>The items of one log arrive in order. By default, an item also arrives after every item that
+   * its author had applied ({@link #wantCausalOrder}). Concurrent items arrive in different orders
+   * at different nodes, so their effects must commute.
+   *
+   * <p>The item is already part of its log, so this method cannot refuse it, and must not throw.
    *
    * @param incarnation names the run of the node that added the item, and that run's log. It is
    *     that node's {@link Replication#incarnation}.
@@ -21,7 +27,7 @@ public interface Items extends Observed {
    *     placeholder at its first start if it cannot rule out an earlier run: without a key-value
    *     store, or if it has to retry its first request to the store.
    */
-  void take(String incarnation, int position, Json item);
+  void apply(String incarnation, int position, Json item);
 
   /**
    * The engine calls this method once every node holds the first {@code length} items of an
@@ -47,11 +53,13 @@ public interface Items extends Observed {
   }
 
   /**
-   * Returns whether a node that recovers an item from a key-value store must also recover all items
-   * that the item's author held. Each node then stores the other nodes' items with its own. Batches
-   * and journals always keep this causal order.
+   * Returns whether an item must arrive after all items that its author held. An application whose
+   * items all commute can return false.
+   *
+   * <p>Batches and journals always keep this causal order. In a key-value store, the order has a
+   * price: each node stores the other nodes' items with its own.
    */
   default boolean wantCausalOrder() {
-    return false;
+    return true;
   }
 }

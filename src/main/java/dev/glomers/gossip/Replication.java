@@ -20,6 +20,7 @@ import dev.glomers.gossip.scheduling.Repair.CatchUpFrom;
 import dev.glomers.gossip.scheduling.WriteStallDetector;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Invariants;
@@ -156,8 +157,8 @@ public final class Replication implements Observed {
    * Checks that {@link #add} would accept the item, so that the caller can refuse a request before
    * changing its own state.
    *
-   * @throws dev.glomers.protocol.RpcException with {@code MALFORMED_REQUEST} if the item is too
-   *     large or too deeply nested for a message, or as {@link #requireRoom()} does
+   * @throws RpcException with {@code MALFORMED_REQUEST} if the item is too large or too deeply
+   *     nested for a message, or as {@link #requireRoom()} does
    */
   public void requireRoom(Json item) {
     Json.ofPayload(item);
@@ -167,8 +168,7 @@ public final class Replication implements Observed {
   /**
    * Checks that {@link #add} would accept a small item.
    *
-   * @throws dev.glomers.protocol.RpcException with {@code TEMPORARILY_UNAVAILABLE} while the disk
-   *     is full
+   * @throws RpcException with {@code TEMPORARILY_UNAVAILABLE} while the disk is full
    */
   public void requireRoom() {
     // The constructor calls the application before it creates the persister.
@@ -180,15 +180,17 @@ public final class Replication implements Observed {
   }
 
   /**
-   * Appends an item to this node's log and replicates it. The item is not passed to this node's own
-   * {@link Items#take}.
+   * Appends an item to this node's log, passes it to this node's {@link Items#apply}, and
+   * replicates it. The application's state therefore includes the item before the item is
+   * acknowledged, so a read must wait for {@link #whenAllReplicated} if it may show only
+   * acknowledged items.
    *
    * <p>The engine accepts no items while it creates the application's state. Call this method from
    * the callbacks of {@link Items}, or once the stage of {@link Gossip#start} has completed.
    *
    * @return a stage that completes once the item is replicated as widely as {@link
    *     GossipConfig#acknowledge()} requires
-   * @throws dev.glomers.protocol.RpcException if {@link #requireRoom(Json)} refuses the item
+   * @throws RpcException if {@link #requireRoom(Json)} refuses the item
    */
   public CompletionStage<Void> add(Json item) {
     requireRoom(item);
@@ -197,6 +199,18 @@ public final class Replication implements Observed {
 
   private CompletionStage<Void> append(Json item) {
     Arrival added = replica.appendOwn(item);
+    try {
+      passToApplication(added);
+    } catch (RpcException refusal) {
+      // The item stays in the log, so the client must not get a definite error.
+      throw refusal.asBug("Items.apply cannot refuse an item: " + refusal.getMessage());
+    } finally {
+      replicateOwnItems();
+    }
+    return clientAcks.await(added.log(), added.end());
+  }
+
+  private void replicateOwnItems() {
     persister.persist();
     // If the item is not durable yet, onDurable schedules the batch later.
     if (replica.isAllDurable()) {
@@ -207,7 +221,6 @@ public final class Replication implements Observed {
         updateStabilityAndClientAcks();
       }
     }
-    return clientAcks.await(added.log(), added.end());
   }
 
   /**
@@ -422,7 +435,7 @@ public final class Replication implements Observed {
 
   private void passToApplication(Arrival arrival) {
     if (arrival instanceof Item item) {
-      items.take(item.log(), item.end(), item.value());
+      items.apply(item.log(), item.end(), item.value());
     } else {
       items.stable(arrival.log(), arrival.end());
     }

@@ -4,7 +4,7 @@
  * Kafka-style log and transactions are built on this engine.
  *
  * <p>An application starts the engine with {@link dev.glomers.gossip.Gossip}, adds items through
- * {@link dev.glomers.gossip.Replication}, and receives other nodes' items through {@link
+ * {@link dev.glomers.gossip.Replication}, and receives the items of all nodes through {@link
  * dev.glomers.gossip.Items}. For parts 3d and 3e, the sections "Data", "Messages", "Normal
  * operation", "Repair" and "Cost" are enough. "Restarts", "Durability" and "Stability" matter only
  * for crashes and for the Kafka-style log.
@@ -178,7 +178,7 @@
  * <p>An arrival is <i>durable</i> once the node has saved what it needs to recover that arrival. A
  * journal saves all of a node's arrivals. By default it is a temporary journal, which is not
  * synced, so an arrival is durable before the event that brought it has ended. A key-value store
- * saves the items that each node added itself, with their causes if the application asks for them,
+ * saves the items that each node added itself, with their causes unless the application opts out,
  * and a restarted node reads the saved items of all nodes. A node forwards and acknowledges only
  * durable arrivals, in arrival order. (The exception is a key-value store combined with {@code
  * acknowledge=received}.)

@@ -49,12 +49,11 @@ class BacklogTest {
     void addBacklog() {
       for (int i = 0; i < BACKLOG; i++) {
         replication.add(ITEM);
-        itemCount++;
       }
     }
 
     @Override
-    public void take(String incarnation, int position, Json item) {
+    public void apply(String incarnation, int position, Json item) {
       itemCount++;
     }
   }

@@ -201,7 +201,7 @@ class GossipTest {
     Items addsWhenStable =
         new Items() {
           @Override
-          public void take(String incarnation, int position, Json item) {}
+          public void apply(String incarnation, int position, Json item) {}
 
           @Override
           public boolean wantStability() {

@@ -147,7 +147,7 @@ abstract class ScriptedPeers {
   Items application() {
     return new Items() {
       @Override
-      public void take(String log, int end, Json item) {}
+      public void apply(String log, int end, Json item) {}
 
       @Override
       public void stable(String log, int end) {

@@ -134,7 +134,7 @@ final class KafkaReplica implements Items {
     reservation.reserveAhead(offset);
     Item append = logs.assignOffset(key, message, reservation.floor());
     return replication.failOnFullDisk(
-        addToGossipLog(append).thenApply(unused -> append.offset()), ErrorCode.CRASH);
+        replication.add(Json.of(append)).thenApply(unused -> append.offset()), ErrorCode.CRASH);
   }
 
   /**
@@ -187,33 +187,32 @@ final class KafkaReplica implements Items {
   private void logCommit(Item commit) {
     Long highestLogged = highestLoggedCommits.get(commit.key());
     if (highestLogged == null || commit.offset() > highestLogged) {
-      addToGossipLog(commit);
+      replication.add(Json.of(commit));
       highestLoggedCommits.put(commit.key(), commit.offset());
     }
   }
 
-  private CompletionStage<Void> addToGossipLog(Item item) {
-    // The engine must refuse the item before the merged logs receive it.
-    Json json = Json.of(item);
-    replication.requireRoom(json);
-    String incarnation = replication.incarnation();
-    logs.add(incarnation, replication.length(incarnation) + 1, item);
-    return replication.add(json);
-  }
-
-  /** Receives a message or a commit that another incarnation has appended to its log. */
+  /** Receives a message or a commit that any incarnation has appended to its log. */
   @Override
-  public void take(String incarnation, int position, Json json) {
+  public void apply(String incarnation, int position, Json json) {
     if (json.isNull()) {
       return;
     }
     Item item = json.as(Item.class);
     logs.add(incarnation, position, item);
+    // This node's new commit takes effect when it is acknowledged, in commitVisible.
+    boolean isOwn = incarnation.equals(replication.incarnation());
     // At level ALL, a commit takes effect only when it becomes stable: when all nodes hold it.
     // A recovered commit may have been stable, and listed, before the crash.
-    if (item.isCommit() && (acknowledge != Acknowledge.ALL || isReplaying)) {
+    if (item.isCommit() && !isOwn && (acknowledge != Acknowledge.ALL || isReplaying)) {
       logs.applyCommit(item);
     }
+  }
+
+  /** Offsets and stability order the entries, whatever the order of their arrival. */
+  @Override
+  public boolean wantCausalOrder() {
+    return false;
   }
 
   @Override

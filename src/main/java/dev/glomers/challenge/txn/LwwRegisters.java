@@ -119,22 +119,16 @@ final class LwwRegisters implements Items {
   private CompletionStage<Void> commit(Map<Json, Json> writeSet) {
     List<Write> writes = new ArrayList<>(writeSet.size());
     writeSet.forEach((key, value) -> writes.add(new Write(key, value)));
-    CommitItem item = new CommitItem(clock + 1, writes);
-    String incarnation = replication.incarnation();
-    CompletionStage<Void> acknowledged = replication.add(Json.of(item));
-    apply(incarnation, replication.length(incarnation), item);
-    return acknowledged;
-  }
-
-  @Override
-  public void take(String incarnation, int position, Json item) {
-    if (!item.isNull()) {
-      apply(incarnation, position, item.as(CommitItem.class));
-    }
+    return replication.add(Json.of(new CommitItem(clock + 1, writes)));
   }
 
   /** Applies each write of a commit, unless the write's key already has a newer value. */
-  private void apply(String incarnation, int position, CommitItem item) {
+  @Override
+  public void apply(String incarnation, int position, Json json) {
+    if (json.isNull()) {
+      return;
+    }
+    CommitItem item = json.as(CommitItem.class);
     Commit commit = new Commit(new Timestamp(item.counter(), incarnation), position);
     clock = Math.max(clock, item.counter());
     lastAppliedPositions.put(incarnation, position);
@@ -162,11 +156,6 @@ final class LwwRegisters implements Items {
   /** Later writes can overwrite a whole write set, which batches may then omit. */
   @Override
   public boolean replaceOthers() {
-    return true;
-  }
-
-  @Override
-  public boolean wantCausalOrder() {
     return true;
   }
 
