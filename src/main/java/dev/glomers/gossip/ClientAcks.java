@@ -4,7 +4,6 @@ import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.scheduling.Membership;
-import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -16,7 +15,8 @@ import java.util.concurrent.CompletionStage;
  * Acknowledge} level requires. Replies are released in the order of the requests.
  */
 final class ClientAcks {
-  private final GossipConfig config;
+  private final Acknowledge level;
+  private final boolean usesJournal;
   private final Replica replica;
   private final Membership membership;
   private final StabilityTracker stability;
@@ -32,8 +32,13 @@ final class ClientAcks {
   private record Waiter(String log, int end, int arrivalCount, CompletableFuture<Void> done) {}
 
   ClientAcks(
-      GossipConfig config, Replica replica, Membership membership, StabilityTracker stability) {
-    this.config = config;
+      Acknowledge level,
+      boolean usesJournal,
+      Replica replica,
+      Membership membership,
+      StabilityTracker stability) {
+    this.level = level;
+    this.usesJournal = usesJournal;
     this.replica = replica;
     this.membership = membership;
     this.stability = stability;
@@ -61,20 +66,19 @@ final class ClientAcks {
   }
 
   private boolean readsPeerProgress() {
-    return config.acknowledge() == Acknowledge.REPLICATED
-        || config.acknowledge() == Acknowledge.REACHABLE;
+    return level == Acknowledge.REPLICATED || level == Acknowledge.REACHABLE;
   }
 
   private boolean isSatisfied(Waiter waiter) {
     // A node restarts from its journal alone, so a reply must not show an item that is not there
     // yet.
-    if (config.durability() == Durability.DISK && replica.durableCount() < waiter.arrivalCount()) {
+    if (usesJournal && replica.durableCount() < waiter.arrivalCount()) {
       return false;
     }
     String log = waiter.log();
     int end = waiter.end();
     boolean isDurableHere = replica.durableVersion().length(log) >= end;
-    return switch (config.acknowledge()) {
+    return switch (level) {
       case RECEIVED, STORED -> isDurableHere;
       case REPLICATED ->
           membership.peerCount() == 0

@@ -90,7 +90,8 @@ public final class Replication implements Observed {
     outbox = new Outbox(bus, scheduler, config, replica, membership, stall);
     repair = new Repair(scheduler, config, replica, membership, outbox);
     stability = new StabilityTracker(config, items, replica, membership);
-    clientAcks = new ClientAcks(config, replica, membership, stability);
+    clientAcks =
+        new ClientAcks(config.acknowledge(), usesJournal(), replica, membership, stability);
 
     List<Arrival> recovered = new ArrayList<>();
     for (Arrival arrival : Encoding.decode(recovery.extents())) {
@@ -225,23 +226,11 @@ public final class Replication implements Observed {
 
   /**
    * Returns a stage that completes once all items that this incarnation has added so far are
-   * replicated as widely as {@link GossipConfig#acknowledge()} requires. With the durability {@code
-   * disk}, the stage also waits until the journal holds all items received so far.
+   * replicated as widely as {@link GossipConfig#acknowledge()} requires. If the node keeps a
+   * journal, the stage also waits until that journal holds all items received so far.
    */
   public CompletionStage<Void> whenAllReplicated() {
     return clientAcks.await(incarnation(), length(incarnation()));
-  }
-
-  /**
-   * Returns a stage that completes once a read may show the items that this node holds. The stage
-   * is that of {@link #whenAllReplicated}, except that a read never waits for a temporary journal
-   * alone. While the disk is full, a read may therefore show items that the journal lacks, and that
-   * this node would forget in a kill.
-   */
-  public CompletionStage<Void> whenReadable() {
-    boolean waitsForNothing =
-        config.durability() == Durability.TEMPORARY && !config.acknowledge().waitsForPeers();
-    return waitsForNothing ? NonBlockingFuture.done() : whenAllReplicated();
   }
 
   /**

@@ -299,23 +299,6 @@ class KillIT {
     assertThat(startAndCall(command, 900, "c0", read).body(ReadOk.class).messages()).isEmpty();
   }
 
-  @Test
-  @Tag("long")
-  void fullTemporaryJournalRefusesNoReadOnlyTransaction() throws IOException {
-    durability = "temporary";
-    try (NodeProcess node = start(node("6a-txn", "bash", "-c", "ulimit -f 4; exec \"$0\""))) {
-      List<Message> replies = new ArrayList<>();
-      for (int key = 0; key < 300; key++) {
-        replies = node.call("\"type\":\"txn\",\"txn\":[[\"w\"," + key + ",7]]");
-      }
-      assertThat(replies).singleElement().asString().contains("error", "cannot write");
-      assertThat(node.call("\"type\":\"txn\",\"txn\":[[\"r\",0,null]]"))
-          .singleElement()
-          .asString()
-          .contains("[\"r\",0,7]");
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"temporary", "disk"})
   @Tag("long")

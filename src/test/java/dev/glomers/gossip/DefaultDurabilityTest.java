@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Configs;
 import dev.glomers.challenge.ReplicatedSet;
+import dev.glomers.challenge.txn.Txn;
+import dev.glomers.challenge.txn.TxnConfig;
 import dev.glomers.consensus.Agreement;
 import dev.glomers.consensus.Consensus;
 import dev.glomers.part.Parts;
@@ -281,6 +283,36 @@ class DefaultDurabilityTest {
     }
     killAndRestartAllNodes(cluster);
     assertThat(read(cluster, 0)).containsExactly(refused);
+  }
+
+  /** The reader's journal refuses the write, whether that is its own or comes from a peer. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void transactionReadsNoWriteThatTheJournalLacks(int writer) {
+    TxnConfig config = Configs.withOverrides(TxnConfig.class, Map.of());
+    List<Collaborators> started = new ArrayList<>();
+    TestCluster<Txn> cluster =
+        new TestCluster<>(
+            2,
+            node -> {
+              Collaborators reader = started.isEmpty() ? withRefusingStorage(node) : node;
+              started.add(node);
+              return new Txn(Configs.gossip(Map.of()).apply(reader), node.scheduler(), config);
+            });
+    String read = "{'type':'txn','txn':[['r',1,null]]}";
+    cluster.run(SETTLE_TIME);
+    isDiskFull = true;
+    assertThat(cluster.request(0, read).isOk()).isTrue();
+
+    cluster.request(writer, "{'type':'txn','txn':[['w',1,7]]}");
+    cluster.run(SETTLE_TIME);
+    assertThat(cluster.request(0, read).error())
+        .isEqualTo(ErrorCode.TEMPORARILY_UNAVAILABLE.code());
+
+    isDiskFull = false;
+    cluster.run(SETTLE_TIME);
+    assertThat(cluster.request(0, read).body("txn_ok", Json.class).toString())
+        .contains("[\"r\",1,7]");
   }
 
   private Collaborators withRefusingStorage(Collaborators node) {

@@ -106,7 +106,7 @@ final class LwwRegisters implements Items {
     }
     // A read-only transaction waits too, because it may have read a commit that a crash can undo.
     CompletionStage<Void> acknowledged =
-        writeSet.isEmpty() ? replication.whenReadable() : commit(writeSet);
+        writeSet.isEmpty() ? replication.whenAllReplicated() : commit(writeSet);
     ErrorCode code = writeSet.isEmpty() ? ErrorCode.TEMPORARILY_UNAVAILABLE : ErrorCode.CRASH;
     return replication.failOnFullDisk(acknowledged, code).thenApply(unused -> results);
   }
