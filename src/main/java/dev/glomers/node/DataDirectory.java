@@ -2,6 +2,7 @@ package dev.glomers.node;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.glomers.node.NodeStart.Reason;
 import dev.glomers.protocol.Json;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ final class DataDirectory {
 
   private final Optional<Path> configured;
   private final String challenge;
-  private final TemporaryDirectories temporaryDirectories;
+  private final Function<Reason, TemporaryDirectories> temporaryDirectories;
   private final Consumer<String> log;
 
   /** The locks that this process holds until it exits. An unreachable channel would be closed. */
@@ -46,7 +48,7 @@ final class DataDirectory {
   DataDirectory(
       Optional<String> configured,
       String challenge,
-      TemporaryDirectories temporaryDirectories,
+      Function<Reason, TemporaryDirectories> temporaryDirectories,
       Consumer<String> log) {
     this.configured = configured.map(name -> Path.of(name).toAbsolutePath());
     this.challenge = challenge;
@@ -69,7 +71,8 @@ final class DataDirectory {
       return;
     }
     try {
-      Optional<Path> directory = configured.isPresent() ? configured : temporaryDirectories.find();
+      Optional<Path> directory =
+          configured.isPresent() ? configured : temporaryDirectories.apply(Reason.NEW_TEST).find();
       if (directory.isPresent() && Files.isDirectory(directory.get())) {
         deleteJournals(directory.get(), start.nodeId(), disk);
       }
@@ -111,7 +114,9 @@ final class DataDirectory {
     Path directory =
         configured.isPresent()
             ? createDirectories(configured.get(), disk)
-            : temporaryDirectories.getOrCreate();
+            : temporaryDirectories
+                .apply(requireNonNullElse(startReason, Reason.MANUAL))
+                .getOrCreate();
     NodeFiles files =
         engine == null
             ? NodeFiles.synced(directory, node)
@@ -125,9 +130,8 @@ final class DataDirectory {
     }
     if (configured.isEmpty() && startReason != Reason.NEW_TEST && !Files.exists(files.journal())) {
       log.accept(
-          ("found no journal at %s, so this node starts empty. The directory is named after the"
-                  + " node's parent process. If this is a restart, start the node with exec in any"
-                  + " wrapper script, or set glomers.data-dir.")
+          ("found no journal at %s, so this node starts empty. If this is a restart, set"
+                  + " glomers.data-dir.")
               .formatted(files.journal()));
     }
     return new JournalFile(disk, files.journal(), challenge, replay, log);

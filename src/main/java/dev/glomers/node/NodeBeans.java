@@ -51,7 +51,7 @@ final class NodeBeans {
   @Singleton
   DataDirectory dataDirectory(NodeConfig config) {
     return new DataDirectory(
-        config.dataDir(), config.challenge(), TemporaryDirectories.ofSystem(), System.err::println);
+        config.dataDir(), config.challenge(), TemporaryDirectories::ofSystem, System.err::println);
   }
 
   @Produces

@@ -12,7 +12,7 @@ import java.util.Optional;
  * The reason why this process was started, inferred from its {@code init} message. The node needs
  * the reason to decide whether an existing journal belongs to the current test.
  *
- * <p>With {@code --test-count}, one Maelstrom process runs several tests, so the parent process
+ * <p>With {@code --test-count}, one Maelstrom process runs several tests, so the {@link Harness}
  * does not identify a test. The {@code init} message does, for these reasons:
  *
  * <ol>

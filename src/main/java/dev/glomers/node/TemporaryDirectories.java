@@ -3,6 +3,7 @@ package dev.glomers.node;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.glomers.node.NodeStart.Reason;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -22,12 +23,11 @@ import java.util.regex.Pattern;
 
 /**
  * Manages the directories that hold journals when {@code glomers.data-dir} is not set. There is one
- * directory for each Maelstrom process, and only its owner can access it.
+ * directory for each {@link Harness} process, and only its owner can access it.
  *
- * <p>The launcher script {@code exec}s java, so every node is a direct child of the Maelstrom
- * process. The directory is named {@code glomers-<pid>-<start time>} after that parent, which lets
- * a restarted node find its journal again. The node that creates a directory also deletes the
- * directories whose parent process has exited.
+ * <p>The directory is named {@code glomers-<pid>-<start time>} after the harness, which lets a
+ * restarted node find its journal again. The node that creates a directory also deletes the
+ * directories whose harness has exited.
  *
  * <p>Containers may share a temporary directory, although they cannot see each other's processes. A
  * directory therefore holds a marker file that is named after the PID namespace of its creator, and
@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
 final class TemporaryDirectories {
   private static final String OWNER_ONLY = "rwx------";
 
-  /** Matches a directory's name, and captures the parent process's pid and start time. */
+  /** Matches a directory's name, and captures the harness's pid and start time. */
   private static final Pattern DIRECTORY_NAME = Pattern.compile("glomers-(\\d{1,18})-(\\d+)");
 
   /** A glob that matches the files that nodes create in a directory. */
@@ -51,21 +51,19 @@ final class TemporaryDirectories {
   /** The directory in which the journal directories are created, such as {@code /tmp}. */
   private final Path root;
 
-  private final LongSupplier parentPid;
+  private final LongSupplier harnessPid;
 
-  TemporaryDirectories(Path root, LongSupplier parentPid) {
+  TemporaryDirectories(Path root, LongSupplier harnessPid) {
     this.root = root;
-    this.parentPid = parentPid;
+    this.harnessPid = harnessPid;
   }
 
   /** Returns an instance for this process that works in the system's temporary directory. */
-  static TemporaryDirectories ofSystem() {
+  static TemporaryDirectories ofSystem(Reason reason) {
     Path root =
         chooseRoot(
             System.getProperty("java.io.tmpdir"), System.getenv().getOrDefault("TMPDIR", ""));
-    // A container hides the parent of its first process, so that process stands in for it.
-    return new TemporaryDirectories(
-        root, () -> ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(1L));
+    return new TemporaryDirectories(root, () -> Harness.pid(reason));
   }
 
   /** On Linux, Java's default is {@code /tmp} whatever the variable {@code TMPDIR} says. */
@@ -75,13 +73,13 @@ final class TemporaryDirectories {
     return Path.of(usesVariable ? variable : ofJava).toAbsolutePath();
   }
 
-  /** Returns the path of the parent process's directory, or empty if there is no such process. */
+  /** Returns the path of the harness's directory, or empty if there is no such process. */
   private Optional<Path> path() {
-    long pid = parentPid.getAsLong();
+    long pid = harnessPid.getAsLong();
     return startTime(pid).map(start -> root.resolve("glomers-" + pid + "-" + start));
   }
 
-  /** Returns the parent process's directory, if it exists and is private to the current user. */
+  /** Returns the harness's directory, if it exists and is private to the current user. */
   Optional<Path> find() throws IOException {
     Optional<Path> path = path();
     boolean isUsable =
@@ -90,8 +88,7 @@ final class TemporaryDirectories {
   }
 
   /**
-   * Returns the directory that the children of the parent process share, and creates it if
-   * necessary.
+   * Returns the directory that the harness's nodes share, and creates it if necessary.
    *
    * @throws StorageException if there is no such process, or if the path exists but is not a
    *     private directory of the current user
@@ -100,7 +97,7 @@ final class TemporaryDirectories {
     Optional<Path> path = path();
     if (path.isEmpty()) {
       throw new StorageException(
-          "glomers.data-dir: must be set, because the node cannot identify its parent process");
+          "glomers.data-dir: must be set, because the node cannot identify the process that runs the test");
     }
     Path directory = path.get();
     try {
@@ -129,7 +126,7 @@ final class TemporaryDirectories {
     return "namespace" + namespace.replaceAll("\\D", "") + ".lock";
   }
 
-  /** Deletes the directories whose parent process has exited. Failures are ignored. */
+  /** Deletes the directories whose harness has exited. Failures are ignored. */
   private void deleteAbandoned() {
     try (DirectoryStream<Path> candidates = Files.newDirectoryStream(root, "glomers-*")) {
       for (Path candidate : candidates) {
@@ -152,7 +149,7 @@ final class TemporaryDirectories {
 
   /**
    * Deletes the journals and lock files in a private directory, and the directory if it is empty. A
-   * node can outlive its parent process, so a directory with a locked journal stays.
+   * node can outlive its harness, so a directory with a locked journal stays.
    */
   private void deleteDirectory(Path directory) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, NODE_FILES)) {
@@ -171,7 +168,7 @@ final class TemporaryDirectories {
     }
   }
 
-  /** No node can take a lock after this check, because the parent of all nodes has exited. */
+  /** No node can take a lock after this check, because the harness of all nodes has exited. */
   private static boolean hasLockedJournal(Path directory) throws IOException {
     Disk disk = new Disk();
     for (NodeFiles files : NodeFiles.list(directory)) {

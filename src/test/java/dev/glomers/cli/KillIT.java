@@ -19,8 +19,11 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -285,9 +288,33 @@ class KillIT {
 
   private record ErrorBody(int code) {}
 
+  static List<List<String>> launchers() {
+    return Suite.choose(
+        List.of(List.of("sh", "-c", "\"$0\"; exit")),
+        List.of(
+            List.of(),
+            List.of("sh", "-c", "\"$0\"; exit"),
+            List.of("bash", "-c", "cat | \"$0\" | cat")));
+  }
+
+  /** A kill ends only the launcher script, and the node behind it sees the end of its input. */
+  @ParameterizedTest
+  @MethodSource("launchers")
+  void nodeWithNoSettingKeepsItsWritesUnderTmpdirUntilANewTestBegins(List<String> launcher)
+      throws IOException {
+    assertKeepsItsWritesUntilANewTestBegins(launcher);
+  }
+
   @Test
-  void nodeWithNoSettingKeepsItsWritesUnderTmpdirUntilANewTestBegins() throws IOException {
-    ProcessBuilder command = new ProcessBuilder("target/nodes/3a-broadcast");
+  @Tag("long")
+  @EnabledOnOs(OS.LINUX)
+  void nodeKeepsItsWritesBehindALauncherThatIsNoShell() throws IOException {
+    assertKeepsItsWritesUntilANewTestBegins(List.of("timeout", "60"));
+  }
+
+  private void assertKeepsItsWritesUntilANewTestBegins(List<String> launcher) throws IOException {
+    ProcessBuilder command = new ProcessBuilder(new ArrayList<>(launcher));
+    command.command().add("target/nodes/3a-broadcast");
     command.environment().put("TMPDIR", dataDirectory.toString());
     String read = "\"type\":\"read\"";
 

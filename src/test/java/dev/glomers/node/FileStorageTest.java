@@ -50,7 +50,7 @@ class FileStorageTest {
   private FileStorage newStorage(Path path, Disk storageDisk) {
     DataDirectory data =
         new DataDirectory(
-            Optional.of(path.toString()), "kafka", TemporaryDirectories.ofSystem(), log::add);
+            Optional.of(path.toString()), "kafka", TemporaryDirectories::ofSystem, log::add);
     return new FileStorage(data, /* engine= */ null, storageDisk, postedTasks::add, log::add);
   }
 

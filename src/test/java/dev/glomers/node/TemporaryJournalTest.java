@@ -30,7 +30,8 @@ class TemporaryJournalTest {
   private DataDirectory init(Reason reason, Optional<String> dataDirectory, Path temporary) {
     TemporaryDirectories directories =
         new TemporaryDirectories(temporary, () -> ProcessHandle.current().pid());
-    DataDirectory directory = new DataDirectory(dataDirectory, "kafka", directories, log::add);
+    DataDirectory directory =
+        new DataDirectory(dataDirectory, "kafka", unused -> directories, log::add);
     directory.onInit(new NodeStart("n1", reason), disk);
     return directory;
   }
@@ -110,7 +111,10 @@ class TemporaryJournalTest {
   @Test
   void restartedNodeThatFindsNoJournalSaysWhereItLooked() {
     open(start(Reason.RESTART, Optional.empty(), root), "gossip");
-    assertThat(log).singleElement().asString().contains("no journal at " + root, "exec");
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .contains("no journal at " + root, "glomers.data-dir");
   }
 
   @Test
