@@ -102,7 +102,8 @@ public final class Agreement<R> {
    * Submits a command to the replicated state machine. The command is applied at most once, and
    * after every command whose result any node had returned before this call.
    *
-   * @param command a value that {@link Json#ofPayload} accepts; this method throws for any other
+   * @param command a value that {@link Json#ofPayload} accepts, and for a {@link StateMachine} a
+   *     record that has a handler; this method throws for any other
    * @return a stage that completes with the command's result, and stays incomplete while no
    *     majority is reachable. It fails with the exception that the state machine threw, with
    *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, with {@link
@@ -111,7 +112,16 @@ public final class Agreement<R> {
    *     was applied but its result is unknown
    */
   public CompletionStage<R> submit(Object command) {
-    Submission<R> submission = new Submission<>(Json.ofPayload(command), new NonBlockingFuture<>());
+    return enqueue(encode(command));
+  }
+
+  private Json encode(Object command) {
+    return Json.ofPayload(
+        machine instanceof StateMachine typedMachine ? typedMachine.withType(command) : command);
+  }
+
+  private CompletionStage<R> enqueue(Json command) {
+    Submission<R> submission = new Submission<>(command, new NonBlockingFuture<>());
     queued.add(submission);
     onSubmit.run();
     return submission.result();
@@ -126,9 +136,9 @@ public final class Agreement<R> {
    */
   public CompletionStage<R> submitFor(String client, Object command) {
     // A command that cannot be encoded must not leave its client marked as waiting.
-    Json encoded = Json.ofPayload(command);
+    Json encoded = encode(command);
     Runnable endRequest = clients.beginRequest(client);
-    return submit(encoded).whenComplete((result, failure) -> endRequest.run());
+    return enqueue(encoded).whenComplete((result, failure) -> endRequest.run());
   }
 
   /** Returns whether a command that was submitted at this node is missing from its log. */

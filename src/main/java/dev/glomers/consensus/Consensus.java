@@ -31,12 +31,13 @@ import java.util.function.BiFunction;
  * majority of them can communicate.
  *
  * <pre>{@code
- * Agreement<Json> register =
- *     consensus.start(cluster, on, (state, value) -> {
- *       state.put(KEY, value);
- *       return value;
+ * StateMachine register =
+ *     new StateMachine().on(Write.class, (state, write) -> {
+ *       state.put(KEY, write.value());
+ *       return new WriteOk();
  *     });
- * on.request(Write.class, write -> register.submit(write.value()).thenApply(WriteOk::new));
+ * Agreement<Record> raft = consensus.start(cluster, on, register);
+ * on.request(Write.class, raft::submitFor);
  * }</pre>
  *
  * <ul>
@@ -130,6 +131,9 @@ public final class Consensus {
 
   /**
    * Starts this node's replica of a state machine (§2). Every node must start the same machine.
+   *
+   * <p>Pass a {@link StateMachine} if there are several types of command. Any other function
+   * receives only the JSON of a submitted record's components, without the record's type.
    *
    * @param <R> the type of a command's result
    * @param machine applies a command (its second argument) to the state (its first argument), and
