@@ -58,7 +58,7 @@ class SimulatorIT {
     String faults =
         "&nemesis-interval=1&latency=30&nemesis=" + String.join(",", Fault.idsFor(NodeKind.JAVA));
     List<String> addresses = new ArrayList<>();
-    for (String part : Parts.find().names()) {
+    for (String part : Parts.find().withWorkload().stream().map(Part::name).toList()) {
       addresses.add(SHORT_RUN + part + "&nemesis=none");
       addresses.add(SHORT_RUN + part + faults + "&latency-dist=exponential");
       addresses.add(

@@ -22,8 +22,11 @@ public interface PartConfig extends NeverDeferred {
   /** The full name of the property {@link #workload}. */
   String WORKLOAD = PREFIX + ".workload";
 
-  /** The name of the Maelstrom workload that tests the part, such as {@code broadcast}. */
-  String workload();
+  /**
+   * The name of the Maelstrom workload that tests the part, such as {@code broadcast}. A part
+   * without a workload runs only as a node and in a {@code TestCluster}.
+   */
+  Optional<String> workload();
 
   /** The name of the challenge that {@code --solution textbook} selects for this part. */
   Optional<String> textbook();

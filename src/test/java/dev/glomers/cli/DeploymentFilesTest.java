@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;
 import java.io.IOException;
@@ -33,8 +34,9 @@ class DeploymentFilesTest {
     Parts parts = Parts.find();
     assertThat(job.at("/strategy/matrix/part"))
         .map(part -> parts.resolveName(part.asText()).orElseThrow())
-        .as("the list 'part' in .github/workflows/%s must name every part", file)
-        .containsExactlyInAnyOrderElementsOf(parts.names());
+        .as("the list 'part' in .github/workflows/%s must name every part with a workload", file)
+        .containsExactlyInAnyOrderElementsOf(
+            parts.withWorkload().stream().map(Part::name).toList());
     assertThat(commands(job)).contains(command.formatted("${{ matrix.part }}"));
   }
 

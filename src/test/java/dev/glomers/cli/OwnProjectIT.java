@@ -85,9 +85,15 @@ class OwnProjectIT {
     assertThat(project.resolve("target/surefire-reports/org.example.SumQuarkusTest.txt"))
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
+    assertThat(project.resolve("target/surefire-reports/org.example.TicketsTest.txt"))
+        .content()
+        .contains("Tests run: 1, Failures: 0, Errors: 0");
+    assertThat(project.resolve("target/nodes/tickets")).isExecutable();
     Shell shell = new Shell(project, Map.of());
-    assertThat(shell.output("target/glomers", "simulate", "all"))
-        .contains("8-sum", "rumor", "gossip-set", "raft-counter")
+    Shell.Result all = shell.run("", "target/glomers", "simulate", "all");
+    assertThat(all.status()).as(all.err()).isZero();
+    assertThat(all.out() + all.err())
+        .contains("8-sum", "rumor", "gossip-set", "raft-counter", "skipping tickets")
         .doesNotContain("not checked");
     Shell.Result withoutProperty = shell.run("", "target/glomers", "hello");
     assertThat(withoutProperty.err()).contains("hello.name is not set").hasLineCount(1);

@@ -37,7 +37,7 @@ class ResultsReferenceTest {
             | Part | Messages per operation: textbook | Tuned | Worst staleness (ms): textbook | Tuned |
             | --- | --: | --: | --: | --: |
             """);
-    for (Part part : Parts.find().matching("all")) {
+    for (Part part : Parts.find().withWorkload()) {
       Figures tuned = measure(part);
       boolean sendsMessages = tuned.find(Figure.MSGS_PER_OP).orElseThrow() > 0;
       if (sendsMessages) {

@@ -81,6 +81,15 @@ class PartTest {
   }
 
   @Test
+  void partNeedsAWorkloadOnlyForItsTests() throws IOException {
+    Part part = part("glomers.part.limit.msgs-per-op=30");
+
+    assertThat(part.limit().values()).containsOnlyKeys(Figure.MSGS_PER_OP);
+    assertThatThrownBy(part::tests)
+        .hasMessageContainingAll("a part has no workload", "%a part.glomers.part.workload=");
+  }
+
+  @Test
   void testOptionsMissingFromThePartFileHaveMaelstromsDefaults() throws IOException {
     assertThat(part("glomers.part.workload=echo").tests())
         .containsExactly(OfficialTest.of("echo").build());

@@ -250,7 +250,7 @@ class WorkloadDetectorTest {
 
   private static List<String> partsImplementedBy(Bug bug) throws Exception {
     TestRunner nodes = (test, seed, trace) -> bug.simulation(test).run(seed, trace);
-    return WorkloadDetector.partsAnsweredBy(nodes, Parts.find().matching("all")).stream()
+    return WorkloadDetector.partsAnsweredBy(nodes, Parts.find().withWorkload()).stream()
         .map(Part::name)
         .toList();
   }

@@ -35,7 +35,7 @@ class DurabilityTest {
   }
 
   static List<String> parts() {
-    return Parts.find().names();
+    return Parts.find().withWorkload().stream().map(Part::name).toList();
   }
 
   @ParameterizedTest

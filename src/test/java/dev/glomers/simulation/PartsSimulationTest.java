@@ -30,7 +30,7 @@ class PartsSimulationTest {
   private static final double MAX_RATE = 20;
 
   static List<Part> parts() {
-    return Parts.find().matching("all");
+    return Parts.find().withWorkload();
   }
 
   @ParameterizedTest

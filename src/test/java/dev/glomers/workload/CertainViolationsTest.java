@@ -33,7 +33,7 @@ class CertainViolationsTest {
   }
 
   static List<Part> parts() {
-    return Parts.find().names().stream().map(FixedTuning::part).toList();
+    return Parts.find().withWorkload().stream().map(Part::name).map(FixedTuning::part).toList();
   }
 
   @ParameterizedTest

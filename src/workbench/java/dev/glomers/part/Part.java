@@ -95,14 +95,25 @@ public final class Part implements ThreadConfig.Owner {
     return solution().equals(Solution.TEXTBOOK) && textbookChallenge().isEmpty();
   }
 
+  /** Returns whether the part names a workload, without which it has no {@link #tests}. */
+  public boolean hasWorkload() {
+    return load().readUnvalidated(PartConfig.WORKLOAD).isPresent();
+  }
+
   /**
    * Returns the official Maelstrom tests of this part. There is one test, unless properties under
    * {@code glomers.part.again} describe a second test as a variation of the first.
    *
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   * @throws UserError if the part has no workload
    */
   public List<OfficialTest> tests() {
-    return TestProperties.readTests(config(PartConfig.class).workload(), configuration());
+    Optional<String> workload = config(PartConfig.class).workload();
+    UserError.throwUnless(
+        workload.isPresent(),
+        "%s has no workload; to test it, add %%%s.%s=<workload> to application.properties"
+            .formatted(name, name, PartConfig.WORKLOAD));
+    return TestProperties.readTests(workload.orElseThrow(), configuration());
   }
 
   /** Returns the kinds of faults that the part's solution tolerates, such as {@code partition}. */

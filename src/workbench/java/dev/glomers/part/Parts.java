@@ -73,6 +73,11 @@ public final class Parts {
         : resolveName(name).map(this::get).stream().toList();
   }
 
+  /** Returns all parts that have a workload, and so have a test. */
+  public List<Part> withWorkload() {
+    return matching("all").stream().filter(Part::hasWorkload).toList();
+  }
+
   /**
    * Reads the part with this full name, such as {@code 3d-broadcast}, or this number.
    *

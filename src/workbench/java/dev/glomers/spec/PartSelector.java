@@ -24,9 +24,10 @@ public final class PartSelector {
 
   /**
    * Returns the parts that a test selects, with the test's properties. With the textbook solution,
-   * {@code all} means the parts that have a textbook solution. Warns of each setting in a file that
-   * has no effect on the parts, and of tuning that they lack. Modules get the variables that the
-   * test records.
+   * {@code all} means the parts that have a textbook solution. It also {@linkplain
+   * #skipPartsWithoutWorkload skips the parts without a workload}. Warns of each setting in a file
+   * that has no effect on the parts, and of tuning that they lack. Modules get the variables that
+   * the test records.
    *
    * @throws UserError if the part or the selected solution does not exist, or if the test needs a
    *     variable that is not set
@@ -43,15 +44,29 @@ public final class PartSelector {
     }
     parts.forEach(PartSelector::requireSolution);
     warnOfSettings(parts);
-    return parts;
+    return skipPartsWithoutWorkload(parts);
+  }
+
+  /**
+   * Returns the parts that have a workload, and prints a notice for each other part. If no part has
+   * a workload, all are returned, so that the attempt to test the first reports the missing line.
+   */
+  public static List<Part> skipPartsWithoutWorkload(List<Part> parts) {
+    List<Part> skipped = parts.stream().filter(part -> !part.hasWorkload()).toList();
+    if (skipped.size() == parts.size()) {
+      return parts;
+    }
+    skipped.forEach(part -> Notice.printOnce("skipping " + part + ", which has no workload"));
+    return parts.stream().filter(Part::hasWorkload).toList();
   }
 
   /** Does the same as {@link #select}, and also selects 3a to 3e for the challenge {@code 3}. */
   public static List<Part> selectPartsOrChallenge(TestSpec spec) {
     return namesChallenge(spec)
-        ? partNamesOfChallenge(spec.part()).stream()
-            .flatMap(name -> select(spec.but().part(name).build()).stream())
-            .toList()
+        ? skipPartsWithoutWorkload(
+            partNamesOfChallenge(spec.part()).stream()
+                .flatMap(name -> select(spec.but().part(name).build()).stream())
+                .toList())
         : select(spec);
   }
 

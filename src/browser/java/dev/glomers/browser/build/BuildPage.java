@@ -42,7 +42,7 @@ public final class BuildPage {
               + " needs Jackson's mapper, so glomers.html will refuse the runs that use it");
     }
     Map<String, Map<String, String>> parts = new TreeMap<>();
-    List<Part> allParts = Parts.find().matching("all");
+    List<Part> allParts = Parts.find().withWorkload();
     allParts.forEach(part -> parts.put(part.name(), part.rawProperties()));
     String partTableJson = Json.of(new PartTable(parts)).toString();
     try (InputStream in =

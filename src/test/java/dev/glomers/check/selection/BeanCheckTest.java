@@ -104,6 +104,14 @@ class BeanCheckTest {
   }
 
   @Test
+  void partWithoutAWorkloadIsSkipped() throws IOException {
+    starter.writeEcho("", "");
+    starter.addProperties("%locks.glomers.challenge=my-echo");
+
+    assertThat(check().verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
   void refusalOnPurposeIsNoFailureOfAHandler() throws IOException {
     starter.writeEcho(
         "", "if (request != null) throw new RpcException(ErrorCode.MALFORMED_REQUEST, \"no\");");

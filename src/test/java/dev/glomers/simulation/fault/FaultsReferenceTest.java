@@ -88,7 +88,7 @@ class FaultsReferenceTest {
 
   @Test
   void toleranceTableShowsTheFaultsThatEachPartWithstands() throws IOException {
-    List<Part> parts = Parts.find().matching("all");
+    List<Part> parts = Parts.find().withWorkload();
     Map<List<String>, List<String>> partsByFaults = new LinkedHashMap<>();
     for (Part part : parts) {
       partsByFaults

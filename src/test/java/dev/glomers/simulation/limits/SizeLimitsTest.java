@@ -44,8 +44,7 @@ class SizeLimitsTest {
 
   @Test
   void noOfficialTestGetsAWarning() {
-    Parts parts = Parts.find();
-    assertThat(parts.names().stream().map(parts::get))
+    assertThat(Parts.find().withWorkload())
         .isNotEmpty()
         .allSatisfy(
             part -> {

@@ -60,7 +60,8 @@ public record CheckRequest(
         !parts.isEmpty(),
         "the project has no part: select a bean in application.properties, as in"
             + " %1-echo.glomers.challenge=my-echo");
-    return new CheckRequest(spec, course, parts, namesParts, rerun);
+    return new CheckRequest(
+        spec, course, PartSelector.skipPartsWithoutWorkload(parts), namesParts, rerun);
   }
 
   private static List<Part> selectCourse(TestSpec spec) {

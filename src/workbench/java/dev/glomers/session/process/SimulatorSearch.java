@@ -13,7 +13,6 @@ import dev.glomers.session.simulate.SimulatedTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Fault;
-import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
@@ -124,7 +123,7 @@ final class SimulatorSearch {
     OfficialTest test = testCase.test();
     Part part =
         testCase.spec().isWorkload()
-            ? Parts.find().matching(PartSelector.ALL).stream()
+            ? Parts.find().withWorkload().stream()
                 .filter(each -> each.tests().get(0).workload().equals(test.workload()))
                 .findFirst()
                 .orElse(testCase.part())

@@ -104,7 +104,7 @@ public final class WatchSession {
     FileSnapshot loadedBeans = snapshotOfBeans();
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return listenAddress.listen(
-        VisualizerHtml.forServer(Parts.find().matching(PartSelector.ALL), started),
+        VisualizerHtml.forServer(Parts.find().withWorkload(), started),
         address -> {
           ModuleView view =
               module != null && address.needsModule() ? module.buildFor(address) : null;
