@@ -56,6 +56,18 @@ class EditedCloneIT extends LauncherFixture {
 
   @Test
   @Tag("long")
+  void checkTestsTheBeanOfANewPartButNeverOurSolutionOfTheCourse() throws Exception {
+    append(
+        "config/application-7-new.properties",
+        "glomers.challenge=echo\nglomers.part.workload=echo\nglomers.part.time-limit=2\n");
+    Shell shell = new Shell(clone, Shell.SHORT_LIVED_JVMS);
+
+    assertThat(shell.output("target/glomers", "check", "7")).containsPattern("7-new +passed");
+    assertThat(shell.run("", "target/glomers", "check", "1").err()).contains("found no node");
+  }
+
+  @Test
+  @Tag("long")
   void editStopsTheCommandsThatTestBeansButNotANode() throws Exception {
     append(ECHO_SOURCE, "// edited\n");
     Files.setLastModifiedTime(clone.resolve(ECHO_SOURCE), FileTime.fromMillis(0));

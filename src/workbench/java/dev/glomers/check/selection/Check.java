@@ -16,6 +16,7 @@ import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.index.StartMode;
+import dev.glomers.support.installation.Installation;
 import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ public final class Check {
       CheckRequest request, Path directory, Builder builder, PartTester tester, Listener listener)
       throws IOException {
     try (BuildPipeline pipeline = new BuildPipeline(builder, tester, listener)) {
-      if (request.usesProject()) {
+      if (request.usesProject() && !runsBeanOfClone(request.parts().get(0), directory)) {
         Path root = ProjectFile.findRoot(directory);
         ProjectAssignment project =
             new ProjectAssignment(root, builder, pipeline, request, listener::notice);
@@ -108,6 +109,17 @@ public final class Check {
       return new Check(request, directory, pipeline, part -> Optional.of(named), tester, listener)
           .checkParts(NamedProgram.prepare(request, directory, pipeline, listener::notice));
     }
+  }
+
+  /**
+   * Returns whether a part runs its configured bean, because the directory is the top of this clone
+   * of Glomers and names no programs. A part of the course never does, because a learner may keep
+   * their own nodes in the clone.
+   */
+  private static boolean runsBeanOfClone(Part part, Path directory) {
+    return Course.lessonOf(part).isEmpty()
+        && directory.equals(Installation.find().project())
+        && !ProjectFile.existsIn(directory);
   }
 
   /**
