@@ -62,7 +62,7 @@ class EditedCloneIT extends LauncherFixture {
         "glomers.challenge=echo\nglomers.part.workload=echo\nglomers.part.time-limit=2\n");
     Shell shell = new Shell(clone, Shell.SHORT_LIVED_JVMS);
 
-    assertThat(shell.output("target/glomers", "check", "7")).containsPattern("7-new +passed");
+    assertThat(shell.output("target/glomers", "check", "7-new")).containsPattern("7-new +passed");
     assertThat(shell.run("", "target/glomers", "check", "1").err()).contains("found no node");
   }
 

@@ -85,7 +85,8 @@ class PackageIT {
         glomers.part.time-limit=1
         glomers.part.rate=50
         """);
-    assertThat(shell.output(GLOMERS, "test", "7", "--parts", "one's parts")).contains("7-mine");
+    assertThat(shell.output(GLOMERS, "test", "7-mine", "--parts", "one's parts"))
+        .contains("7-mine");
     variables.put("GLOMERS_PARTS", "one's parts");
     assertThat(shell.output(GLOMERS, "parts")).contains("7-mine", "1-echo");
   }

@@ -166,7 +166,8 @@ class RepeatedRunIT {
     original.variables.put("GLOMERS_GOSSIP_INTERVAL", "2s");
     Terminal other = new Terminal("other");
 
-    Result failed = original.run("glomers simulate 7 --recovery 0 --time-limit 2 --save ../f.json");
+    Result failed =
+        original.run("glomers simulate 7-mine --recovery 0 --time-limit 2 --save ../f.json");
 
     assertThat(other.run(commandAfter("to reproduce:", failed)).status()).isOne();
     assertRefused(other.run("glomers simulate --replay ../f.json"), "--parts");
