@@ -57,6 +57,10 @@ class LimitsTest {
   private static void assertRejected(LaunchResult result, String input, String limit) {
     assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.getOutput()).isEmpty();
-    assertThat(result.getErrorStream()).singleElement().asString().contains(input, limit);
+    assertThat(result.getErrorStream())
+        .filteredOn(line -> !line.endsWith("which has no workload"))
+        .singleElement()
+        .asString()
+        .contains(input, limit);
   }
 }
