@@ -7,8 +7,8 @@ import dev.glomers.support.installation.Installation;
  * loads a user's project with a child of the loader that loads this library, and replaces that
  * child after each change to the sources.
  *
- * <p>A {@link ProjectClassLoader} counts only for the threads that have it as their context loader,
- * so a thread that outlives its check never sees the classes of a later save.
+ * <p>A thread whose context loader is a {@link ProjectClassLoader} always gets that loader, so a
+ * thread that outlives its check never sees the classes of a later save.
  */
 public final class ApplicationClasses {
   private static final ClassLoader LIBRARY_LOADER = ApplicationClasses.class.getClassLoader();
@@ -31,6 +31,11 @@ public final class ApplicationClasses {
       latest = context;
     }
     return latest;
+  }
+
+  /** Makes a quick build the application of all threads that have no build of their own. */
+  public static void setLatest(ProjectClassLoader build) {
+    latest = build;
   }
 
   /** Returns the directories of the application whose classes {@link #loader} loads. */

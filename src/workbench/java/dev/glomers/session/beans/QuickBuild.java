@@ -5,6 +5,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.protocol.mapper.MessageMapper;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.index.ProjectClassLoader;
+import dev.glomers.support.installation.Packaging;
 import io.smallrye.config.SmallRyeConfigProviderResolver;
 import java.io.File;
 import java.io.IOException;
@@ -44,23 +45,25 @@ public final class QuickBuild {
    */
   public static <T> T runWith(BeanProject project, Work<T> work)
       throws IOException, NotPossibleException {
-    try (ProjectClassLoader classes = build(project)) {
-      requireNone(BuildTimeFeatures.findOwnMapper(classes.index()));
-      return runIn(
-          classes,
-          () -> {
-            Parts.find().rejectMisnamedProfiles();
-            return work.run();
-          });
+    ProjectClassLoader classes = build(project);
+    requireNone(BuildTimeFeatures.findOwnMapper(classes.index()));
+    // A report reads the parts' configuration after the work has ended, so the loader stays open
+    // and in effect. Only tests build several projects in one JVM.
+    if (Packaging.detect() != Packaging.CLASSES) {
+      ApplicationClasses.setLatest(classes);
     }
+    return runIn(
+        classes,
+        () -> {
+          Parts.find().rejectMisnamedProfiles();
+          return work.run();
+        });
   }
 
   /** Does some work with the project's configuration, but without its classes. */
   static <T> T runWithConfiguration(BeanProject project, Work<T> work) throws IOException {
-    try (ProjectClassLoader resources =
-        new ProjectClassLoader(project.root(), Map.of(), List.of(project.resources()))) {
-      return runIn(resources, work);
-    }
+    List<Path> classPath = List.of(project.resources());
+    return runIn(new ProjectClassLoader(project.root(), Map.of(), classPath), work);
   }
 
   private static ProjectClassLoader build(BeanProject project)
