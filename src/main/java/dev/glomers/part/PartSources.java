@@ -90,11 +90,13 @@ public final class PartSources {
   /** Returns the sources of the project's parts and of the user's parts, if any. */
   public static PartSources find() {
     Installation installation = ApplicationClasses.installation();
-    // A quick build tests the project as it is, from whichever of its directories.
-    Path workingDirectory =
-        StartMode.current().isQuickBuild() ? installation.project() : Path.of("").toAbsolutePath();
+    Path directory = Path.of("").toAbsolutePath();
+    if (StartMode.current().isQuickBuild() && !directory.startsWith(installation.project())) {
+      // Our own tests build projects from the root of Glomers, whose config/ must not apply.
+      directory = installation.project();
+    }
     return new PartSources(
-        installation, processUserDirectory, workingDirectory, ApplicationClasses.loader());
+        installation, processUserDirectory, directory, ApplicationClasses.loader());
   }
 
   /** Returns the sources without the user's parts, and without the working directory's files. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,25 +25,27 @@ public record Fingerprint(SortedMap<Path, String> hashes) {
 
   /** Reads the inputs of a build below a project's root, or below a copy of that root. */
   static Fingerprint ofBuild(Path root) throws IOException {
-    return take(root, BUILD_INPUTS);
+    return take(root, List.of());
   }
 
   /**
-   * Reads the inputs of a run: those of the build, and {@code .env}. That file is no input of the
-   * build, because the build copies its inputs and {@code .env} may hold secrets.
+   * Reads the inputs of a run: those of the build, and {@code config/} and {@code .env} in the root
+   * and in the working directory. A {@code .env} file is no input of the build, because the build
+   * copies its inputs and the file may hold secrets.
    */
   public static Fingerprint ofRun(Path root) throws IOException {
+    List<Path> inputs = new ArrayList<>(List.of(root.resolve(".env"), Path.of(".env")));
     // Python's virtual environment is often a directory of the same name.
-    boolean hasEnvFile = Files.isRegularFile(root.resolve(".env"));
-    return hasEnvFile
-        ? take(root, Stream.concat(BUILD_INPUTS.stream(), Stream.of(".env")).toList())
-        : ofBuild(root);
+    inputs.removeIf(Files::isDirectory);
+    inputs.add(Path.of("config"));
+    return take(root, inputs);
   }
 
-  private static Fingerprint take(Path root, List<String> inputs) throws IOException {
+  private static Fingerprint take(Path root, List<Path> furtherInputs) throws IOException {
     SortedMap<Path, String> hashes = new TreeMap<>();
-    for (String input : inputs) {
-      for (Path file : BeanProject.listFiles(root.resolve(input))) {
+    Stream<Path> inputsOfBuild = BUILD_INPUTS.stream().map(root::resolve);
+    for (Path input : Stream.concat(inputsOfBuild, furtherInputs.stream()).toList()) {
+      for (Path file : BeanProject.listFiles(input.toAbsolutePath())) {
         try {
           hashes.put(root.relativize(file), Sha256.of(Files.readAllBytes(file)));
         } catch (NoSuchFileException replacedByEditor) {
