@@ -1,5 +1,6 @@
 package dev.glomers.part;
 
+import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.required.RequiredProperties;
 import dev.glomers.config.source.ConfigFiles;
 import dev.glomers.config.source.FileNames;
@@ -154,8 +155,11 @@ public final class PartSources {
   /**
    * Returns a new list of the configuration sources of a part, or of a process that runs no part if
    * the argument is null. Both real and simulated nodes get their sources from this method.
+   *
+   * @throws IllegalArgumentException if a variable looks like a misspelling of a property
    */
   public List<ConfigSource> sourcesOf(@Nullable String part) {
+    files.announceAndCheck(CommandLineProperties.get().keySet());
     List<String> active = partProfiles.activeFor(part, requestedProfiles());
     List<ConfigSource> sources = files.sourcesOf(active);
     findOfficialTestToInherit(active, sources).ifPresent(sources::add);

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * dev mode           the main method         in configBuilder, once the profiles are known
  * a QuarkusTest      the test's profile      in configBuilder; no main method runs
  * </pre>
+ *
+ * <p>The installed command selects no sources in a user's project. It lacks the project's classes,
+ * which declare further properties, so it leaves the configuration to the project's build.
  */
 public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /**
@@ -97,8 +100,11 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
    * @throws IllegalArgumentException if an environment variable is misspelled
    */
   public static void select(StartOptions options, StartMode mode) {
+    if (!options.runsNode() && !mode.hasProject() && Workbench.load().isInProject()) {
+      SELECTED.set(List::of);
+      return;
+    }
     PartSources parts = PartSources.find();
-    parts.files().checkVariablesAndOptions(options.properties().keySet());
     Supplier<List<ConfigSource>> sources =
         () ->
             options.runsNode() ? readAndCheckSourcesOfNode(options, parts) : parts.sourcesOf(null);
@@ -186,6 +192,10 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     builder.getSources().replaceAll(Tuning::withoutRecordedCopy);
     ConfigTemplate.record(builder);
     List<ConfigSource> sources = takeSelectedSources();
+    if (sources.isEmpty()) {
+      // A -D option may name a property of the project. Each part rejects unknown names later.
+      builder.withMappingIgnore("glomers.**");
+    }
     omittedMappings =
         PartProperties.configurationOf(sources).addToAndOmitIncompleteMappings(builder);
     if (!builder.getDefaultValues().keySet().containsAll(uncommonProperties(sources))) {

@@ -20,6 +20,9 @@ public interface Workbench {
   /** Prepares stdout and stderr. Call this method before anything is printed. */
   void setUpTerminal();
 
+  /** Returns whether the working directory is in a user's Quarkus project. */
+  boolean isInProject();
+
   /**
    * Runs a command.
    *

@@ -8,7 +8,8 @@
  *   <li>{@link dev.glomers.startup.StartOptions} parses the few options that are needed before
  *       Quarkus starts. {@code Main} itself puts {@code -D} and {@code --parts} into effect for the
  *       whole process.
- *   <li>{@link dev.glomers.startup.ProcessConfig} selects the configuration files.
+ *   <li>{@link dev.glomers.startup.ProcessConfig} selects the configuration files. In a user's
+ *       project, the installed command leaves them to the project's build.
  *   <li>Quarkus starts, and gets the files from {@code ProcessConfig}, together with the {@code
  *       CurrentPartInterceptor}. The package {@link dev.glomers.config} follows one property from
  *       its file to a bean.

@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import static dev.glomers.session.beans.QuarkusStarter.LINE_OF_STATEMENTS;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Released;
@@ -127,6 +128,88 @@ class QuarkusProjectIT {
   void nodeSaysThatItIsNotOfTheProject() throws Exception {
     assertThat(run(0, "cd src; glomers node 1"))
         .contains("Glomers' own solution, and not the project in " + starter.root().toRealPath());
+  }
+
+  /** Sets one property of the bean in each source, and lets the bean fail with all their values. */
+  private void setAPropertyInEachSource() throws IOException {
+    Map<String, String> linesByFile =
+        Map.of(
+            "src/main/resources/META-INF/microprofile-config.properties", "glomers.own.a=1",
+            "config/application.properties", "glomers.own.b=2",
+            "parts/application-1-echo.properties", "glomers.own.c=3",
+            "trial/config/application.properties", "glomers.own.d=4",
+            ".env", "GLOMERS_OWN_E=5",
+            "trial/.env", "GLOMERS_OWN_F=6");
+    for (Map.Entry<String, String> line : linesByFile.entrySet()) {
+      Path file = starter.root().resolve(line.getKey());
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, line.getValue());
+    }
+    starter.addProperties("glomers.own.g=7");
+    variables.put("GLOMERS_OWN_H", "8");
+    String field = "@ConfigProperty(name = \"glomers.own.%c\", defaultValue = \"0\") String %<c;";
+    starter.writeEcho(
+        "abcdefghi".chars().mapToObj(field::formatted).collect(joining()),
+        "if (true) throw new IllegalStateException(\"values=\" + a + b + c + d + e + f + g + h + i);");
+  }
+
+  /** Runs a command with all sources, in a directory that has files of its own. */
+  private void assertSeesAllSources(String command) throws Exception {
+    String output = run(1, "cd trial; " + command + " --parts ../parts -Dglomers.own.i=9");
+
+    assertThat(output).contains("values=123456789", "also reading").doesNotContain("is ignored");
+  }
+
+  @Test
+  @Tag("long")
+  void checkGivesABeanItsOwnPropertiesFromEverySource() throws Exception {
+    setAPropertyInEachSource();
+
+    assertSeesAllSources("glomers check 1");
+  }
+
+  @Test
+  @Tag("long")
+  void everyCommandAndTheNodeReadTheSameSources() throws Exception {
+    setAPropertyInEachSource();
+    String test = "glomers test 1 --time-limit 1 --shrink 0s --log-stderr";
+
+    assertSeesAllSources("glomers simulate 1 --log-stderr");
+    assertSeesAllSources(test);
+    assertSeesAllSources("../target/glomers simulate 1 --log-stderr");
+    for (String command : List.of("glomers simulate 1 --log-stderr", "glomers check 1", test)) {
+      assertThat(run(1, command))
+          .contains("values=120050780")
+          .doesNotContain("is ignored", "also reading");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void passIsNotRememberedAcrossAChangeInTheWorkingDirectory() throws Exception {
+    starter.writeEcho(
+        "@Inject org.eclipse.microprofile.config.Config config;",
+        "if (config.getOptionalValue(\"broken\", String.class).isPresent()) return null;");
+    assertThat(run(1, "glomers check")).contains("1-echo passed");
+
+    String script = "mkdir -p trial/config; cd trial; echo broken=1 >config/application.properties";
+
+    assertThat(run(1, script + "; glomers check")).contains("1-echo FAILED");
+  }
+
+  @Test
+  @Tag("long")
+  void mistakeInASettingGetsOneRefusalWithItsCause() throws Exception {
+    assertThat(run(2, "glomers simulate 1 -Dglomers.gossip.intervl=1s"))
+        .contains("did you mean glomers.gossip.interval?")
+        .containsOnlyOnce("glomers: ");
+    assertThat(run(2, "GLOMERS_GOSSIP_INTERVL=1s glomers check 1"))
+        .contains("did you mean GLOMERS_GOSSIP_INTERVAL?")
+        .containsOnlyOnce("glomers: ");
+    String latin1 = "mkdir config; printf 'name=caf\\351' >config/application.properties";
+    assertThat(run(2, latin1 + "; glomers simulate 1"))
+        .contains("save the file as UTF-8")
+        .containsOnlyOnce("glomers: ");
   }
 
   @Test

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -192,7 +191,7 @@ class ConfigSourcesTest {
 
     String variable = Secrets.toVariableName("glomers." + name);
     write("project/.env", variable + "=1s");
-    assertThatThrownBy(() -> parts().files().checkVariablesAndOptions(Set.of()))
+    assertThatThrownBy(() -> parts().get("7"))
         .hasMessageStartingWith(variable + ": no such property");
   }
 

@@ -98,7 +98,7 @@ public class CommandApplication implements QuarkusApplication {
         Notice.print(misnamed.introduction());
         misnamed.optionLines().forEach(System.err::println);
       } else {
-        ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
+        ErrorReport.print(ProcessConfig.explain(Objects.requireNonNullElse(e.getCause(), e)));
       }
     } catch (CommandLine.InitializationException e) {
       // A user's command could not be created, for example because it lacks a property.

@@ -72,10 +72,11 @@ final class ProjectDispatch {
       return false;
     }
     Optional<String> part = partOf(options);
+    // Ask the project first, because reading our part would treat its files as foreign ones.
     return part.isPresent()
         && namedSolution().isEmpty()
-        && Parts.find().resolveName(part.get()).filter(ProjectDispatch::runsOurs).isPresent()
-        && !commands.definesPart(part.get());
+        && !commands.definesPart(part.get())
+        && Parts.find().resolveName(part.get()).filter(ProjectDispatch::runsOurs).isPresent();
   }
 
   private static boolean runsOurs(String part) {

@@ -2,9 +2,11 @@ package dev.glomers.cli;
 
 import dev.glomers.output.terminal.Terminal;
 import dev.glomers.output.terminal.TerminalWidth;
+import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.beans.PlainJvm;
 import dev.glomers.startup.Workbench;
 import io.quarkus.runtime.Quarkus;
+import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,11 @@ public final class WorkbenchCommands implements Workbench {
   public void setUpTerminal() {
     Terminal.installFilter();
     TerminalWidth.detect();
+  }
+
+  @Override
+  public boolean isInProject() {
+    return BeanProject.find(Path.of("").toAbsolutePath()).isPresent();
   }
 
   @Override

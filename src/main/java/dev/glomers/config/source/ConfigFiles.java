@@ -85,12 +85,18 @@ public final class ConfigFiles {
   }
 
   /**
-   * Checks the names of the variables in the environment and in the {@code .env} files, and the
-   * keys of the {@code -D} options.
+   * Names the working directory's files, so that a forgotten file never changes a run silently.
+   * Then checks the names of the variables in the environment and in the {@code .env} files, and
+   * the keys of the {@code -D} options.
    *
    * @throws IllegalArgumentException if a variable looks like a misspelling of a property
    */
-  public void checkVariablesAndOptions(Set<String> optionKeys) {
+  public void announceAndCheck(Set<String> optionKeys) {
+    if (readsWorkingDirectory()) {
+      Notice.printOnce(
+          "also reading %s from the working directory; glomers config <part> shows the effect"
+              .formatted(WorkingDirectory.describe(workingFiles)));
+    }
     misspellings.checkOptions(optionKeys).forEach(Notice::printOnce);
     List<String> variables = new ArrayList<>(System.getenv().keySet());
     for (ConfigSource source : shared) {

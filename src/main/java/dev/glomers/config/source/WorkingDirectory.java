@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which configuration files in the working directory apply, and tells the user about them,
- * so that a forgotten file never changes a run silently.
- */
+/** Decides which configuration files in the working directory apply. */
 final class WorkingDirectory {
   private WorkingDirectory() {}
 
@@ -39,23 +36,17 @@ final class WorkingDirectory {
       }
     }
     files.removeIf(file -> !Files.isRegularFile(file));
-    if (files.isEmpty()) {
-      return List.of();
-    }
-    if (isSame(directory, Path.of(System.getProperty("java.io.tmpdir")))) {
+    if (!files.isEmpty() && isSame(directory, Path.of(System.getProperty("java.io.tmpdir")))) {
       Notice.printOnce(
           "ignored %s, because the temporary directory belongs to no project"
               .formatted(describe(files)));
       return List.of();
     }
-    Notice.printOnce(
-        "also reading %s from the working directory; glomers config <part> shows the effect"
-            .formatted(describe(files)));
     return List.copyOf(files);
   }
 
   /** Names the files, with one entry for a directory that has several. */
-  private static String describe(List<Path> files) {
+  static String describe(List<Path> files) {
     return files.stream()
         .map(file -> files.size() > 2 && !file.endsWith(FileNames.ENV) ? file.getParent() : file)
         .map(String::valueOf)

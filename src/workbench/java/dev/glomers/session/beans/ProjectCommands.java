@@ -7,7 +7,6 @@ import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Decides which process runs a command in a project, and with which classes. Each method returns
@@ -38,8 +37,7 @@ public record ProjectCommands(BeanProject project, List<String> arguments, Start
         project,
         () -> {
           Parts parts = Parts.find();
-          Optional<String> fullName = parts.resolveName(name);
-          return fullName.isPresent() && parts.names().contains(fullName.get());
+          return parts.resolveName(name).filter(parts.names()::contains).isPresent();
         });
   }
 
