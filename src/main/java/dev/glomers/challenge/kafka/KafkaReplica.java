@@ -132,9 +132,8 @@ final class KafkaReplica implements Items {
       return reservation.reserve(offset).thenCompose(unused -> append(key, message));
     }
     reservation.reserveAhead(offset);
-    Item append = logs.assignOffset(key, message, reservation.floor());
-    return replication.failOnFullDisk(
-        replication.add(Json.of(append)).thenApply(unused -> append.offset()), ErrorCode.CRASH);
+    CompletionStage<Void> added = replication.add(Json.of(Item.append(key, offset, message)));
+    return replication.failOnFullDisk(added.thenApply(unused -> offset), ErrorCode.CRASH);
   }
 
   /**

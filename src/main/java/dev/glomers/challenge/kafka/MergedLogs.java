@@ -147,16 +147,6 @@ final class MergedLogs {
     return minOffset + Math.floorMod(nodeIndex - minOffset, nodeCount);
   }
 
-  /**
-   * Creates an append with the key's next offset. That offset is never assigned again, even if the
-   * caller does not go on to {@linkplain #add add} the append.
-   */
-  Item assignOffset(String key, Json message, long floor) {
-    long offset = nextOffset(key, floor);
-    getOrCreateKeyLog(key).advanceClockPast(offset);
-    return Item.append(key, offset, message);
-  }
-
   /** Returns the highest offset that this node has seen for any key, or -1 if it has seen none. */
   long highestOffset() {
     return keyLogs.values().stream().mapToLong(log -> log.clock - 1).max().orElse(NO_OFFSET);

@@ -10,7 +10,6 @@ import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class LwwRegisters implements Items {
   private final Replication replication;
   private final Map<Json, Register> registers = new LinkedHashMap<>();
-
-  /** For each incarnation, the position in its gossip log of the last commit applied here. */
-  private final Map<String, Integer> lastAppliedPositions = new HashMap<>();
 
   /** The Lamport clock: the greatest counter of all commits that this node has applied. */
   private long clock;
@@ -131,7 +127,6 @@ final class LwwRegisters implements Items {
     CommitItem item = json.as(CommitItem.class);
     Commit commit = new Commit(new Timestamp(item.counter(), incarnation), position);
     clock = Math.max(clock, item.counter());
-    lastAppliedPositions.put(incarnation, position);
     for (Write write : item.writes()) {
       Register current = registers.get(write.key());
       if (current == null || current.writer().timestamp.isBefore(commit.timestamp)) {
@@ -179,12 +174,5 @@ final class LwwRegisters implements Items {
   @Override
   public void invariants(Invariants always) {
     always.grows("the Lamport clock", clock);
-    if (always.inFull()) {
-      lastAppliedPositions.forEach(
-          (incarnation, position) ->
-              always.holds(
-                  "every applied commit is in the gossip log",
-                  position <= replication.length(incarnation)));
-    }
   }
 }

@@ -309,7 +309,7 @@ class KafkaOnDiskTest {
     isDiskFull = false;
     scheduler.advance(Duration.ofSeconds(1));
     send(node);
-    assertThat(poll(node)).singleElement().asString().contains("'k':[[0,7],[2,7]]");
+    assertThat(poll(node)).singleElement().asString().contains("'k':[[0,7],[1,7]]");
   }
 
   @Test

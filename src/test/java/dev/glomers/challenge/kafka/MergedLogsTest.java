@@ -50,7 +50,7 @@ class MergedLogsTest {
     }
 
     void send(String key) {
-      add(index, logs.assignOffset(key, Json.of(index), 0));
+      add(index, Item.append(key, logs.nextOffset(key, 0), Json.of(index)));
       updateStability();
     }
 
@@ -180,13 +180,6 @@ class MergedLogsTest {
     first.receiveFrom(second, 1);
     assertThat(first.logs.nextOffset("a", 0)).isEqualTo(2);
     assertThat(second.logs.nextOffset("a", 100)).isEqualTo(101);
-  }
-
-  @Test
-  void assignedOffsetIsNotReusedEvenIfItsEntryIsNeverAdded() {
-    MergedLogs logs = new MergedLogs(0, 1);
-    logs.assignOffset("a", Json.NULL, 0);
-    assertThat(logs.nextOffset("a", 0)).isEqualTo(1);
   }
 
   @Test

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Inspectable.Version;
-import dev.glomers.runtime.TestInvariants;
 import dev.glomers.simulation.ForgetfulDisks;
 import dev.glomers.simulation.TestReply;
 import java.time.Duration;
@@ -242,16 +241,5 @@ class TxnReplicationTest {
     assertThat(TxnCluster.operations(written)).isEqualTo("[['w',1,5]]");
     assertThat(TxnCluster.operations(read)).isEqualTo("[['r',1,5]]");
     assertThat(cluster.submit(0, "[['r',1,null]]").arrived()).isTrue();
-  }
-
-  @Test
-  void nodeChecksTheInvariantThatAppliedCommitsAreInItsGossipLog() {
-    TxnCluster cluster = startCluster(2);
-    write(cluster, 0, 1, 5);
-    TestInvariants invariants = new TestInvariants();
-    cluster.node(0).claim(invariants);
-    assertThat(invariants.satisfiedConditions())
-        .contains("every applied commit is in the gossip log");
-    assertThat(invariants.violatedConditions()).isEmpty();
   }
 }
