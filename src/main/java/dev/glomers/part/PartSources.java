@@ -92,10 +92,6 @@ public final class PartSources {
   public static PartSources find() {
     Installation installation = ApplicationClasses.installation();
     Path directory = Path.of("").toAbsolutePath();
-    if (StartMode.current().isQuickBuild() && !directory.startsWith(installation.project())) {
-      // Our own tests build projects from the root of Glomers, whose config/ must not apply.
-      directory = installation.project();
-    }
     return new PartSources(
         installation, processUserDirectory, directory, ApplicationClasses.loader());
   }

@@ -17,7 +17,8 @@ final class WorkingDirectory {
   /**
    * Returns the files that apply in addition to those of the project and of the user's directory of
    * parts. The files in the system's temporary directory never apply: Maelstrom starts its nodes
-   * there, and any program or user can write there.
+   * there, and any program or user can write there. Glomers' own files never apply to a project
+   * that it builds.
    */
   static List<Path> configFiles(
       Path directory, Installation installation, @Nullable Path userDirectory) {
@@ -25,7 +26,8 @@ final class WorkingDirectory {
     Path envFile = directory.resolve(FileNames.ENV);
     // Most processes stop at this test, which lists no directory.
     if ((!Files.exists(config) && !Files.exists(envFile))
-        || isSame(directory, installation.project())) {
+        || isSame(directory, installation.project())
+        || isSame(directory, Installation.find().project())) {
       return List.of();
     }
     List<Path> files = new ArrayList<>(List.of(envFile));
