@@ -88,12 +88,15 @@ class OwnProjectIT {
     assertThat(project.resolve("target/surefire-reports/org.example.TicketsTest.txt"))
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
+    assertThat(project.resolve("target/surefire-reports/org.example.LocksTest.txt"))
+        .content()
+        .contains("Tests run: 1, Failures: 0, Errors: 0");
     assertThat(project.resolve("target/nodes/tickets")).isExecutable();
     Shell shell = new Shell(project, Map.of());
     Shell.Result all = shell.run("", "target/glomers", "simulate", "all");
     assertThat(all.status()).as(all.err()).isZero();
     assertThat(all.out() + all.err())
-        .contains("8-sum", "rumor", "gossip-set", "raft-counter", "skipping tickets")
+        .contains("8-sum", "rumor", "gossip-set", "skipping locks", "skipping tickets")
         .doesNotContain("not checked");
     Shell.Result withoutProperty = shell.run("", "target/glomers", "hello");
     assertThat(withoutProperty.err()).contains("hello.name is not set").hasLineCount(1);
@@ -107,7 +110,6 @@ class OwnProjectIT {
 
     // Two parts show that check finds a project's own parts, and each further one takes seconds.
     Files.delete(project.resolve("config/application-gossip-set.properties"));
-    Files.delete(project.resolve("config/application-raft-counter.properties"));
     assertThat(shell.output(Shell.glomersCommand("check")))
         .contains("8-sum passed", "rumor passed");
   }
