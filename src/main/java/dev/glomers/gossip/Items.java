@@ -17,7 +17,9 @@ public interface Items extends Observed {
    * its author had applied ({@link #wantCausalOrder}). Concurrent items arrive in different orders
    * at different nodes, so their effects must commute.
    *
-   * <p>The item is already part of its log, so this method cannot refuse it, and must not throw.
+   * <p>The item is already part of its log, so this method cannot refuse it, and must not throw. If
+   * this method adds an item, it must change its state first, because {@link Replication#add} calls
+   * this method again. It must also catch the refusal of that item by a full disk.
    *
    * @param incarnation names the run of the node that added the item, and that run's log. It is
    *     that node's {@link Replication#incarnation}.
