@@ -100,7 +100,7 @@ public final class Counter implements Challenge {
             ready
                 .thenCompose(counter -> counter.add(BigInteger.valueOf(request.delta())))
                 .thenApply(unused -> new AddOk()));
-    on.request(Read.class, request -> ready.thenApply(counter -> new ReadOk(counter.sum)));
+    on.request(Read.class, request -> ready.thenApply(counter -> new ReadOk(counter.read())));
   }
 
   /** The sum of one incarnation's adds, as recorded at a position of its gossip log. */
@@ -127,6 +127,12 @@ public final class Counter implements Challenge {
     /** Completes once this node has recovered the adds that it promised to keep across a crash. */
     CompletionStage<Void> recover() {
       return replication.recoverAcknowledgedItems();
+    }
+
+    /** Fails while the disk is full, because the journal may then lack a total from a peer. */
+    BigInteger read() {
+      replication.requireRoom();
+      return sum;
     }
 
     /**

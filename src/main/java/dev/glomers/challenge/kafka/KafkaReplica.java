@@ -117,8 +117,9 @@ final class KafkaReplica implements Items {
     }
   }
 
-  /** Waits for the catch-up, or fails if the disk is full meanwhile. */
+  /** Waits for the catch-up. Fails on a full disk, whose journal may lack a peer's commit. */
   CompletionStage<Void> whenCaughtUp() {
+    replication.requireRoom();
     return replication.failOnFullDisk(caughtUp, ErrorCode.TEMPORARILY_UNAVAILABLE);
   }
 
