@@ -186,7 +186,7 @@ class QuarkusProjectIT {
 
   @Test
   @Tag("long")
-  void passIsNotRememberedAcrossAChangeInTheWorkingDirectory() throws Exception {
+  void passIsRememberedOnlyWhileNoConfigurationFileChanges() throws Exception {
     starter.writeEcho(
         "@Inject org.eclipse.microprofile.config.Config config;",
         "if (config.getOptionalValue(\"broken\", String.class).isPresent()) return null;");
@@ -195,6 +195,14 @@ class QuarkusProjectIT {
     String script = "mkdir -p trial/config; cd trial; echo broken=1 >config/application.properties";
 
     assertThat(run(1, script + "; glomers check")).contains("1-echo FAILED");
+
+    String parts = "mkdir -p parts; echo %s >parts/application-1-echo.properties; glomers check";
+    assertThat(run(1, parts.formatted("other=1") + " --parts parts")).contains("1-echo passed");
+    assertThat(run(1, parts.formatted("broken=1") + " --parts parts")).contains("1-echo FAILED");
+
+    String unrelated = "mkdir -p other/config; cd other; touch config/%s.txt; glomers check";
+    run(1, unrelated.formatted("first"));
+    assertThat(run(1, unrelated.formatted("second"))).contains("1-echo (passed)");
   }
 
   @Test

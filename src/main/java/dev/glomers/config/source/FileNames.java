@@ -31,6 +31,12 @@ public final class FileNames {
     return profilesOf(list(directory));
   }
 
+  /** Returns a directory's shared file, whether or not it exists, and its profiles' files. */
+  public static List<Path> filesIn(Path directory) {
+    Stream<String> profileFiles = profilesIn(directory).stream().map(FileNames::of);
+    return Stream.concat(Stream.of(SHARED), profileFiles).map(directory::resolve).toList();
+  }
+
   /** Returns the profiles whose files are among these names. */
   static List<String> profilesOf(List<String> fileNames) {
     return fileNames.stream()

@@ -32,10 +32,7 @@ final class WorkingDirectory {
     }
     List<Path> files = new ArrayList<>(List.of(envFile));
     if (userDirectory == null || !isSame(config, userDirectory)) {
-      files.add(config.resolve(FileNames.SHARED));
-      for (String profile : FileNames.profilesIn(config)) {
-        files.add(config.resolve(FileNames.of(profile)));
-      }
+      files.addAll(FileNames.filesIn(config));
     }
     files.removeIf(file -> !Files.isRegularFile(file));
     if (!files.isEmpty() && isSame(directory, Path.of(System.getProperty("java.io.tmpdir")))) {

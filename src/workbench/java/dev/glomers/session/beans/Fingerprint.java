@@ -1,5 +1,7 @@
 package dev.glomers.session.beans;
 
+import dev.glomers.config.source.FileNames;
+import dev.glomers.part.PartSources;
 import dev.glomers.support.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,15 +31,18 @@ public record Fingerprint(SortedMap<Path, String> hashes) {
   }
 
   /**
-   * Reads the inputs of a run: those of the build, and {@code config/} and {@code .env} in the root
-   * and in the working directory. A {@code .env} file is no input of the build, because the build
-   * copies its inputs and the file may hold secrets.
+   * Reads the inputs of a run: those of the build, the root's {@code .env}, and the configuration
+   * files of the working directory and of {@code --parts}. A {@code .env} file is no input of the
+   * build, because the build copies its inputs and the file may hold secrets.
    */
   public static Fingerprint ofRun(Path root) throws IOException {
     List<Path> inputs = new ArrayList<>(List.of(root.resolve(".env"), Path.of(".env")));
-    // Python's virtual environment is often a directory of the same name.
+    inputs.addAll(FileNames.filesIn(Path.of("config")));
+    Optional.ofNullable(PartSources.userDirectory())
+        .map(FileNames::filesIn)
+        .ifPresent(inputs::addAll);
+    // Python's virtual environment is often a directory named .env.
     inputs.removeIf(Files::isDirectory);
-    inputs.add(Path.of("config"));
     return take(root, inputs);
   }
 
