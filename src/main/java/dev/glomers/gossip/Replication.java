@@ -436,7 +436,7 @@ public final class Replication implements Observed {
     clientAcks.completeSatisfied();
     if (hasNewNotices) {
       persister.persist();
-      if (membership.isStar()) {
+      if (membership.isStar() && membership.peerCount() > 0) {
         outbox.scheduleBatches();
       }
     }

@@ -28,6 +28,8 @@ public final class JsonWriter extends JsonBuffer {
       number(number);
     } else if (value instanceof Long number) {
       number(number);
+    } else if (value instanceof BigInteger number && number.bitLength() < Long.SIZE) {
+      number(number.longValue());
     } else if (value instanceof Json json) {
       json.writeTo(this);
     } else if (value instanceof String string) {
