@@ -129,9 +129,8 @@ public final class Counter implements Challenge {
       return replication.recoverAcknowledgedItems();
     }
 
-    /** Fails while the disk is full, because the journal may then lack a total from a peer. */
     BigInteger read() {
-      replication.requireRoom();
+      replication.requireReadable();
       return sum;
     }
 

@@ -39,12 +39,9 @@ public final class ReplicatedSet implements Items {
     return replication.failOnFullDisk(replication.add(value), ErrorCode.CRASH);
   }
 
-  /**
-   * Returns a copy of the set's values, in the order in which they were added at this node. Fails
-   * while the disk is full, because the journal may then lack a value from a peer.
-   */
+  /** Returns a copy of the set's values, in the order in which they were added at this node. */
   public List<Json> values() {
-    replication.requireRoom();
+    replication.requireReadable();
     return new ArrayList<>(valuesInOrder);
   }
 

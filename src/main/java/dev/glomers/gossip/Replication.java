@@ -181,6 +181,17 @@ public final class Replication implements Observed {
   }
 
   /**
+   * Refuses a read that cannot wait for {@link #whenAllReplicated}, if a full disk keeps an item
+   * out of the temporary journal. At any other time, that journal holds every item that a read
+   * shows.
+   */
+  public void requireReadable() {
+    if (config.durability() == Durability.TEMPORARY) {
+      requireRoom();
+    }
+  }
+
+  /**
    * Appends an item to this node's log, passes it to this node's {@link Items#apply}, and
    * replicates it. The application's state therefore includes the item before the item is
    * acknowledged, so a read must wait for {@link #whenAllReplicated} if it may show only

@@ -50,6 +50,11 @@ class RemovalsTest {
     }
 
     @Override
+    public boolean mayReplyLate() {
+      return true;
+    }
+
+    @Override
     public void start(Cluster cluster, Handlers on) {
       started = gossip.start(cluster, on, createSet);
       on.request(Add.class, add -> whenStarted(set -> set.add(add.element())));

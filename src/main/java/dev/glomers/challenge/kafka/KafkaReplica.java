@@ -117,9 +117,9 @@ final class KafkaReplica implements Items {
     }
   }
 
-  /** Waits for the catch-up. Fails on a full disk, whose journal may lack a peer's commit. */
+  /** Waits until this node may list its commits, or fails if the disk is full meanwhile. */
   CompletionStage<Void> whenCaughtUp() {
-    replication.requireRoom();
+    replication.requireReadable();
     return replication.failOnFullDisk(caughtUp, ErrorCode.TEMPORARILY_UNAVAILABLE);
   }
 
