@@ -202,7 +202,7 @@ class QuarkusProjectIT {
 
     String unrelated = "mkdir -p other/config; cd other; touch config/%s.txt; glomers check";
     run(1, unrelated.formatted("first"));
-    assertThat(run(1, unrelated.formatted("second"))).contains("1-echo (passed)");
+    assertThat(run(1, unrelated.formatted("second"))).containsPattern("1-echo +\\(passed\\)");
   }
 
   @Test
