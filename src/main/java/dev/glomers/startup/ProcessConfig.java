@@ -196,9 +196,12 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
       // A -D option may name a property of the project. Each part rejects unknown names later.
       builder.withMappingIgnore("glomers.**");
     }
+    Set<String> uncommon = uncommonProperties(sources);
+    // Quarkus's build has recorded the project's config/, which a training run does not select.
+    uncommon.addAll(uncommonProperties(builder.getSources()));
     omittedMappings =
         PartProperties.configurationOf(sources).addToAndOmitIncompleteMappings(builder);
-    if (!builder.getDefaultValues().keySet().containsAll(uncommonProperties(sources))) {
+    if (!builder.getDefaultValues().keySet().containsAll(uncommon)) {
       // Only the class index knows the names in @ConfigProperty, and reading it takes time.
       PartProperties.names().forEach(builder::withMappingIgnore);
     }

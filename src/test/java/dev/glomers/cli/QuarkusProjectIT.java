@@ -186,6 +186,17 @@ class QuarkusProjectIT {
 
   @Test
   @Tag("long")
+  void projectBuildsIfOnlyItsConfigDirectorySetsAPropertyOfItsOwn() throws Exception {
+    starter.writeEcho(
+        "@ConfigProperty(name = \"glomers.own\", defaultValue = \"0\") String own;",
+        "System.err.println(\"own=\" + own);");
+    String configure = "mkdir config; echo glomers.own=7 >config/application.properties; ";
+
+    assertThat(run(0, configure + "glomers test 1 --time-limit 1 --log-stderr")).contains("own=7");
+  }
+
+  @Test
+  @Tag("long")
   void passIsRememberedOnlyWhileNoConfigurationFileChanges() throws Exception {
     starter.writeEcho(
         "@Inject org.eclipse.microprofile.config.Config config;",
