@@ -1,5 +1,6 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.TrialResult;
 import dev.glomers.check.ladder.Finding;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.check.ladder.PartTester;
@@ -14,7 +15,6 @@ import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.project.TrialResult;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.TestSpec;

@@ -1,9 +1,9 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.Project;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.session.project.Project;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.TrialResult;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Path;

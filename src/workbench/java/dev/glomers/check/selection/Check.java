@@ -1,5 +1,6 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.Project;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.check.ladder.PartResult.Failed;
 import dev.glomers.check.ladder.PartResult.NoProgram;
@@ -11,7 +12,6 @@ import dev.glomers.session.beans.Fingerprint;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;

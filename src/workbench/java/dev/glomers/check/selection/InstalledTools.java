@@ -1,5 +1,7 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.ScriptTrial;
+import dev.glomers.check.guess.TrialResult;
 import dev.glomers.guest.source.BuildTool;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
@@ -8,7 +10,6 @@ import dev.glomers.session.beans.FullBuild;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.nodes.SimulatedModule;
-import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.index.ApplicationClasses;

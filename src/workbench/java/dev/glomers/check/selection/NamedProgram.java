@@ -1,10 +1,10 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.ProgramSearch;
 import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.course.Course;
-import dev.glomers.session.project.ProgramSearch;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;

@@ -1,5 +1,9 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.Discovery;
+import dev.glomers.check.guess.Discovery.Probe;
+import dev.glomers.check.guess.Project;
+import dev.glomers.check.guess.TrialResult;
 import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
@@ -7,12 +11,8 @@ import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.project.Discovery;
-import dev.glomers.session.project.Discovery.Probe;
 import dev.glomers.session.project.ProgramSettings;
-import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
-import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;

@@ -168,7 +168,7 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
   }
 
   /** Returns whether these settings start a program that was found, or named earlier. */
-  boolean starts(UserProgram found) {
+  public boolean starts(UserProgram found) {
     return source().equals(Optional.of(found.path()))
         || program().equals(Optional.of(found))
         || program().map(own -> own.withArguments(List.of())).equals(Optional.of(found));

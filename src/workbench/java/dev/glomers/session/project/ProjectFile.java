@@ -80,7 +80,7 @@ public final class ProjectFile {
     return roots;
   }
 
-  static boolean isRepository(Path directory) {
+  public static boolean isRepository(Path directory) {
     return Files.exists(directory.resolve(".git"));
   }
 
@@ -144,12 +144,12 @@ public final class ProjectFile {
   }
 
   /** Returns the project's directory, as an absolute path. */
-  Path root() {
+  public Path root() {
     return root;
   }
 
   /** Returns whether the file holds nothing but guesses, so that a check may replace it. */
-  boolean isGenerated() {
+  public boolean isGenerated() {
     return isGenerated(text);
   }
 
@@ -165,7 +165,7 @@ public final class ProjectFile {
   }
 
   /** Returns this file if it is the user's, and otherwise a file without keys. */
-  ProjectFile withoutGuesses() {
+  public ProjectFile withoutGuesses() {
     return isGenerated() ? new ProjectFile(partNames, root, HEADER) : this;
   }
 
@@ -181,7 +181,7 @@ public final class ProjectFile {
   /**
    * Returns the settings of a part that borrows a donor's program, and keeps its own other keys.
    */
-  Optional<ProgramSettings> settingsOf(String partName, String donor) {
+  public Optional<ProgramSettings> settingsOf(String partName, String donor) {
     Map<String, Setting> settings = new TreeMap<>();
     for (String prefix :
         Stream.concat(prefixesOf(donor).stream(), prefixesOf(partName).stream())
@@ -202,7 +202,7 @@ public final class ProjectFile {
     return kindOf(settings).map(kind -> new ProgramSettings(root, settings));
   }
 
-  boolean assigns(String partNumber) {
+  public boolean assigns(String partNumber) {
     return settingsOf(partNumber).isPresent();
   }
 
@@ -246,7 +246,7 @@ public final class ProjectFile {
   }
 
   /** Returns the lines that assign a program to a part that has no keys. */
-  List<String> toLines(String partNumber, UserProgram program) {
+  public List<String> toLines(String partNumber, UserProgram program) {
     return toLinesWithPrefix(partNumber + ".", program);
   }
 
@@ -257,7 +257,7 @@ public final class ProjectFile {
   }
 
   /** Returns the one line that, at the end of this file, assigns a program to a part. */
-  String toOverridingLine(String partNumber, UserProgram program) {
+  public String toOverridingLine(String partNumber, UserProgram program) {
     ProgramSettings wanted = ProgramSettings.of(root, program);
     for (String line : toLines(partNumber, program)) {
       if (with(List.of(line)).settingsOf(partNumber).filter(wanted::selectsSameAs).isPresent()) {
@@ -274,7 +274,7 @@ public final class ProjectFile {
   }
 
   /** Returns a copy with further lines. The file on disk is unchanged. */
-  ProjectFile with(List<String> lines) {
+  public ProjectFile with(List<String> lines) {
     return lines.isEmpty()
         ? this
         : new ProjectFile(partNames, root, text + "\n" + String.join("\n", lines) + "\n");
@@ -297,7 +297,7 @@ public final class ProjectFile {
   }
 
   /** Writes these guesses unless the file on disk is the user's. Returns whether it changed. */
-  boolean saveAsGuesses() throws IOException {
+  public boolean saveAsGuesses() throws IOException {
     String newText = withChecksum(text);
     ProjectFile onDisk = read(root);
     boolean replaces = onDisk.isGenerated() && !onDisk.text.equals(newText);

@@ -119,7 +119,7 @@ public final class ProjectFiles {
             .anyMatch(name -> Files.exists(home.resolve(name)));
   }
 
-  static String nameOf(Path path) {
+  public static String nameOf(Path path) {
     return String.valueOf(path.getFileName());
   }
 }

@@ -1,9 +1,8 @@
-package dev.glomers.check.selection;
+package dev.glomers.check.guess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.session.project.ProjectFiles;
-import dev.glomers.session.project.TrialResult;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Files;

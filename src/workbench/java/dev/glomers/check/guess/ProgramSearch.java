@@ -1,7 +1,10 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 import dev.glomers.guest.rust.CargoProject;
 import dev.glomers.guest.rust.CargoWorkspace.Binary;
+import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.session.project.ProjectFile;
+import dev.glomers.session.project.ProjectFiles;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.UserProgram.Kind;
 import dev.glomers.support.error.UserError;

@@ -1,4 +1,4 @@
-package dev.glomers.check.selection;
+package dev.glomers.check.guess;
 
 import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.history.Anomaly;
@@ -6,7 +6,6 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.project.ProjectFiles;
-import dev.glomers.session.project.TrialResult;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
@@ -30,7 +29,7 @@ import java.util.Optional;
  * overwrites the files beside it. A script that answers {@code init} is a node, and may keep files
  * of its own.
  */
-final class ScriptTrial implements Trace {
+public final class ScriptTrial implements Trace {
   private static final OfficialTest ONLY_INIT =
       OfficialTest.of("echo").nodeCount(1).rate(0).with(TestOption.HEAL, "none").build();
 
@@ -45,7 +44,7 @@ final class ScriptTrial implements Trace {
    * A hidden directory may hold a whole environment, so the first copy has none. It may also hold a
    * generator's templates, so a script that has not answered {@code init} starts again with them.
    */
-  static TrialResult run(Path root, UserProgram script) throws IOException {
+  public static TrialResult run(Path root, UserProgram script) throws IOException {
     List<Path> all = ProjectFiles.filesToCopy(root).files();
     List<Path> visible =
         all.stream().filter(file -> !("/" + root.relativize(file)).matches(".*/[.].*/.*")).toList();

@@ -1,4 +1,4 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;

@@ -1,4 +1,4 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.support.files.FileSnapshot;

@@ -1,8 +1,10 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
+import dev.glomers.session.project.ProgramSettings;
+import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;

@@ -1,7 +1,8 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
+import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
+import dev.glomers.session.project.ProjectFiles;
 import dev.glomers.support.files.FileSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 /**
  * What a script has done when it was started in a copy of its project.

@@ -1,4 +1,4 @@
-package dev.glomers.session.project;
+package dev.glomers.check.guess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
