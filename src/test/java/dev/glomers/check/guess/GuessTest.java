@@ -35,7 +35,7 @@ class GuessTest {
     return Files.writeString(root.resolve(path), text);
   }
 
-  private Project open() throws IOException {
+  private Guess open() throws IOException {
     Discovery.Prober prober =
         new Discovery.Prober() {
           @Override
@@ -48,7 +48,7 @@ class GuessTest {
             return TrialResult.SAFE;
           }
         };
-    return new Project(root, "1", prober, notice -> {});
+    return new Guess(root, "1", prober, notice -> {});
   }
 
   private String describe(UserProgram program) {

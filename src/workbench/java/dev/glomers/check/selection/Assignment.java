@@ -1,6 +1,6 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.Project;
+import dev.glomers.check.guess.Guess;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
@@ -19,7 +19,7 @@ interface Assignment {
   default void verifyGuess(Part part) throws IOException {}
 
   /** Returns the project, if its search may have guessed a program. */
-  default Optional<Project> project() {
+  default Optional<Guess> project() {
     return Optional.empty();
   }
 

@@ -1,6 +1,6 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.Project;
+import dev.glomers.check.guess.Guess;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.check.ladder.PartResult.Failed;
 import dev.glomers.check.ladder.PartResult.NoProgram;
@@ -321,7 +321,7 @@ public final class Check {
     boolean isRival = !assignment.programOf(part).equals(Optional.of(program));
     PartJudge.Tests tests =
         (nodes, change) -> {
-          Optional<Project> project = assignment.project();
+          Optional<Guess> project = assignment.project();
           if (project.isPresent() && nodes.buildHash().isEmpty()) {
             project.get().tryIfGuessedScript(part, program);
           }

@@ -1,6 +1,6 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.ScriptTrial;
+import dev.glomers.check.guess.DryRun;
 import dev.glomers.check.guess.TrialResult;
 import dev.glomers.guest.source.BuildTool;
 import dev.glomers.output.terminal.Progress;
@@ -36,7 +36,7 @@ public record InstalledTools(StartMode mode) implements Builder {
 
   @Override
   public TrialResult tryInCopy(Path root, UserProgram script) throws IOException {
-    return ScriptTrial.run(root, script);
+    return DryRun.run(root, script);
   }
 
   @Override

@@ -2,7 +2,7 @@ package dev.glomers.check.selection;
 
 import dev.glomers.check.guess.Discovery;
 import dev.glomers.check.guess.Discovery.Probe;
-import dev.glomers.check.guess.Project;
+import dev.glomers.check.guess.Guess;
 import dev.glomers.check.guess.TrialResult;
 import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.output.terminal.CommandLayout;
@@ -43,7 +43,7 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
   private final Set<UserProgram> brokenNodes = new LinkedHashSet<>();
 
   private final Set<UserProgram> probedNodes = new LinkedHashSet<>();
-  private final Project project;
+  private final Guess project;
 
   ProjectAssignment(
       Path root,
@@ -57,7 +57,7 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
     this.pipeline = pipeline;
     this.request = request;
     this.notices = notices;
-    project = new Project(root, Course.numberOf(request.parts().get(0)), this, notices);
+    project = new Guess(root, Course.numberOf(request.parts().get(0)), this, notices);
   }
 
   @Override
@@ -73,7 +73,7 @@ final class ProjectAssignment implements Assignment, Discovery.Prober {
   }
 
   @Override
-  public Optional<Project> project() {
+  public Optional<Guess> project() {
     return Optional.of(project);
   }
 

@@ -9,7 +9,7 @@
  * before the check begins.
  *
  * <p>Two classes guard against a wrong guess. A {@code Rivalry} tests the other programs that may
- * be meant, and a {@code ScriptTrial} keeps a script from changing the user's files.
+ * be meant, and a {@code DryRun} keeps a script from changing the user's files.
  *
  * <p>The pipeline builds and runs programs only through a {@code Builder} and a {@code PartTester},
  * so a test of this package can replace both.

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * <p>A program that is only guessed may have <em>rivals</em>, which are the other programs that the
  * user may mean. A verdict stands only if it is the same for all of them.
  */
-public final class Project {
+public final class Guess {
   private static final String HOW_TO_BEGIN =
       "Name your program in glomers.properties or with --go, --cargo or --bin. To start a new project,"
           + " run glomers init quarkus (or go, rust, java, python).";
@@ -72,7 +72,7 @@ public final class Project {
    * @param askedPart the number of the first part that the user has asked about
    * @throws UserError if the project's file is invalid, or if the directory has no node at all
    */
-  public Project(Path root, String askedPart, Discovery.Prober prober, Consumer<String> notices)
+  public Guess(Path root, String askedPart, Discovery.Prober prober, Consumer<String> notices)
       throws IOException {
     this.notices = notices;
     found = ProjectFile.read(root);

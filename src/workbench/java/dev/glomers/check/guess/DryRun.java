@@ -29,7 +29,7 @@ import java.util.Optional;
  * overwrites the files beside it. A script that answers {@code init} is a node, and may keep files
  * of its own.
  */
-public final class ScriptTrial implements Trace {
+public final class DryRun implements Trace {
   private static final OfficialTest ONLY_INIT =
       OfficialTest.of("echo").nodeCount(1).rate(0).with(TestOption.HEAL, "none").build();
 
@@ -38,7 +38,7 @@ public final class ScriptTrial implements Trace {
 
   private volatile boolean hasAnsweredInit;
 
-  private ScriptTrial() {}
+  private DryRun() {}
 
   /**
    * A hidden directory may hold a whole environment, so the first copy has none. It may also hold a
@@ -48,7 +48,7 @@ public final class ScriptTrial implements Trace {
     List<Path> all = ProjectFiles.filesToCopy(root).files();
     List<Path> visible =
         all.stream().filter(file -> !("/" + root.relativize(file)).matches(".*/[.].*/.*")).toList();
-    ScriptTrial trial = new ScriptTrial();
+    DryRun trial = new DryRun();
     TrialResult result = trial.runInCopy(root, visible, script);
     return trial.hasAnsweredInit || visible.equals(all)
         ? result

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts real scripts, and tests that they change only the copy of their project. */
-class ScriptTrialTest {
+class DryRunTest {
   /** Answers {@code init}, and then waits for the end of the test. */
   private static final String SERVE =
       """
@@ -51,7 +51,7 @@ class ScriptTrialTest {
     script.toFile().setExecutable(true);
     UserProgram program = new UserProgram(script, UserProgram.Kind.FILE, null, List.of());
 
-    TrialResult result = ScriptTrial.run(root, program);
+    TrialResult result = DryRun.run(root, program);
 
     assertThat(List.of(result.isSafe(), result.isTool())).containsExactly(isSafe, isTool);
     assertThat(result.exit()).contains(stderr);
