@@ -1,5 +1,6 @@
 package dev.glomers.check;
 
+import dev.glomers.check.guess.DryRun;
 import dev.glomers.check.ladder.FindingFiles;
 import dev.glomers.check.ladder.LadderClimb;
 import dev.glomers.check.report.CheckReport;
@@ -65,6 +66,7 @@ public final class CheckSession {
                 request.withRerun(rerun),
                 directory,
                 new InstalledTools(mode),
+                DryRun::run,
                 LadderClimb.tester(files, searchTime),
                 new LiveReport(Console.stdout())),
         files,

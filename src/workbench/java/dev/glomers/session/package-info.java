@@ -7,7 +7,7 @@
  *   <li>{@code nodes} builds the code under test, for all the sessions below;
  *   <li>{@code simulate} runs tests in the simulator; begin reading there;
  *   <li>{@code process} runs tests as real processes;
- *   <li>{@code project} and {@code course} find a learner's programs and tasks;
+ *   <li>{@code project} and {@code course} read a learner's settings and tasks;
  *   <li>{@code watch} serves simulated runs to the visualizer;
  *   <li>{@code maelstrom} runs the official tests on the real Maelstrom;
  *   <li>{@code merge} combines the results that other sessions have printed as JSON.

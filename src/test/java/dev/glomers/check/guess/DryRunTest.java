@@ -51,7 +51,7 @@ class DryRunTest {
     script.toFile().setExecutable(true);
     UserProgram program = new UserProgram(script, UserProgram.Kind.FILE, null, List.of());
 
-    TrialResult result = DryRun.run(root, program);
+    DryRun.Result result = DryRun.run(root, program);
 
     assertThat(List.of(result.isSafe(), result.isTool())).containsExactly(isSafe, isTool);
     assertThat(result.exit()).contains(stderr);

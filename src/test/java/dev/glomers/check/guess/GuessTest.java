@@ -7,6 +7,7 @@ import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
@@ -15,9 +16,9 @@ import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,19 +37,20 @@ class GuessTest {
   }
 
   private Guess open() throws IOException {
-    Discovery.Prober prober =
-        new Discovery.Prober() {
-          @Override
-          public Optional<Discovery.Probe> probe(UserProgram program, List<String> challenges) {
-            return Optional.of(Discovery.Probe.NOTHING);
-          }
-
-          @Override
-          public TrialResult tryInCopy(UserProgram script) {
-            return TrialResult.SAFE;
-          }
+    List<Part> course =
+        Course.lessons().stream().map(lesson -> Parts.find().get(lesson.number())).toList();
+    Probes.Runner runner =
+        (program, parts) -> {
+          String text = Files.readString(program.path());
+          return new Reactions(
+              parts.stream().filter(part -> text.contains("answers:" + part)).toList(), List.of());
         };
-    return new Guess(root, "1", prober, notice -> {});
+    return new Guess(
+        root,
+        course,
+        new Probes(course, runner, notice -> {}),
+        (directory, script) -> DryRun.Result.SAFE,
+        notice -> {});
   }
 
   private String describe(UserProgram program) {
@@ -201,9 +203,34 @@ class GuessTest {
     }
     Part part = Parts.find().get(number);
 
-    assertThat(open().rivalsOf(Course.lessonOf(part).orElseThrow(), isSolved))
-        .map(rival -> rival.program().orElseThrow().shortName().replace("broadcast-", ""))
+    assertThat(open().candidatesFor(part, isSolved).stream().skip(1))
+        .map(rival -> rival.program().program().orElseThrow().shortName().replace("broadcast-", ""))
         .containsExactly(rivals.isEmpty() ? new String[0] : rivals.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 1, echo.py NAMED",
+    "'', 2, one.py ANSWERS",
+    "'', 3a, broadcast.py NAMED|broadcast-old.py NAMED",
+    "'', 3b, broadcast.py BORROWED|broadcast-old.py NAMED",
+    "'', 4, two.py ATTEMPTS",
+    "'', 5a, ''",
+    "3a.bin=./broadcast-old.py, 3b, broadcast-old.py CHOSEN"
+  })
+  void eachCandidateHasItsReason(String keys, String number, String expected) throws IOException {
+    for (String name : List.of("echo.py", "broadcast.py", "broadcast-old.py", "one.py", "two.py")) {
+      writeNode(name);
+    }
+    Files.writeString(root.resolve("one.py"), " answers:2-unique-ids", StandardOpenOption.APPEND);
+    Files.writeString(root.resolve("two.py"), " 'delta'", StandardOpenOption.APPEND);
+    if (!keys.isEmpty()) {
+      write(ProjectFile.NAME, keys);
+    }
+
+    assertThat(open().candidatesFor(Parts.find().get(number), /* isSolved= */ true))
+        .map(each -> each.program().program().orElseThrow().shortName() + " " + each.reason())
+        .containsExactly(expected.isEmpty() ? new String[0] : expected.split("[|]", -1));
   }
 
   @Test
@@ -241,6 +268,8 @@ class GuessTest {
       write("job" + i, "#!/usr/bin/env python3").toFile().setExecutable(true);
     }
 
-    assertThat(open().describeUnusedPrograms("2")).hasSizeLessThan(40).contains("  and more");
+    assertThat(open().describeUnusedPrograms(Parts.find().get("2")))
+        .hasSizeLessThan(40)
+        .contains("  and more");
   }
 }

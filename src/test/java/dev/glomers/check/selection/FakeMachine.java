@@ -1,6 +1,6 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.TrialResult;
+import dev.glomers.check.guess.DryRun;
 import dev.glomers.check.ladder.Finding;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.check.ladder.PartTester;
@@ -52,7 +52,7 @@ import java.util.regex.Pattern;
  *   <li>{@code BUG} fails every part;
  *   <li>{@code dies:3} crashes on the requests of that challenge;
  *   <li>{@code LIBRARY} ends quietly before {@code init_ok};
- *   <li>{@code trial:TOOL} and {@code trial:UNSAFE} change a copy of the project;
+ *   <li>{@code dry-run:TOOL} and {@code dry-run:UNSAFE} change a copy of the project;
  *   <li>{@code reads:lib/a.py} makes a script read that file of the project while it runs.
  * </ul>
  *
@@ -139,13 +139,19 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     notices.clear();
     earlyFailures.clear();
     return Check.run(
-        REQUESTS.computeIfAbsent(argument, FakeMachine::parse), root, this, this, this);
+        REQUESTS.computeIfAbsent(argument, FakeMachine::parse),
+        root,
+        this,
+        this::dryRun,
+        this,
+        this);
   }
 
   /** Runs {@code glomers check} with a program on the command line. */
   CheckResult check(String argument, UserProgram program) throws IOException {
     TestSpec spec = TestSpec.of(argument.isEmpty() ? "all" : argument).program(program).build();
-    return Check.run(CheckRequest.of(spec, !argument.isEmpty(), false), root, this, this, this);
+    return Check.run(
+        CheckRequest.of(spec, !argument.isEmpty(), false), root, this, this::dryRun, this, this);
   }
 
   private static CheckRequest parse(String argument) {
@@ -182,10 +188,9 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     write(words[2], Files.readString(directory.resolve(words[1]))).toFile().setExecutable(true);
   }
 
-  @Override
-  public TrialResult tryInCopy(Path directory, UserProgram script) throws IOException {
+  private DryRun.Result dryRun(Path directory, UserProgram script) throws IOException {
     String text = Files.readString(script.path());
-    return new TrialResult(!text.contains("trial:"), text.contains("trial:TOOL"), "its log");
+    return new DryRun.Result(!text.contains("dry-run:"), text.contains("dry-run:TOOL"), "its log");
   }
 
   @Override

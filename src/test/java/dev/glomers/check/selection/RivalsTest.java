@@ -215,17 +215,17 @@ class RivalsTest {
     "gen.py, UNSAFE, ERROR",
     "echo_gen.py, UNSAFE, ERROR"
   })
-  void scriptThatChangesFilesRunsOnlyOnceItIsNamed(String name, String trial, ExitStatus expected)
+  void scriptThatChangesFilesRunsOnlyOnceItIsNamed(String name, String dryRun, ExitStatus expected)
       throws IOException {
-    machine.writeScript(name, "echo_ok trial:" + trial);
+    machine.writeScript(name, "echo_ok dry-run:" + dryRun);
     machine.writeScript("main.py", "solves:1");
 
     assertThat(statusOf("1")).isEqualTo(expected);
-    assertThat(machine.started).noneMatch(text -> text.contains("trial:"));
+    assertThat(machine.started).noneMatch(text -> text.contains("dry-run:"));
 
     append("1.bin=./" + name);
     machine.check("1");
-    assertThat(machine.started).anyMatch(text -> text.contains("trial:"));
+    assertThat(machine.started).anyMatch(text -> text.contains("dry-run:"));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.glomers.check.guess;
 
+import dev.glomers.check.guess.Candidate.Reason;
+import dev.glomers.check.guess.Probes.Probe;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.session.project.ProjectFile;
@@ -18,41 +20,30 @@ import java.util.stream.Stream;
 
 /**
  * Guesses the programs of the parts that the user's keys leave open. It has two sources of
- * knowledge: a node's path, which needs no build, and a <em>probe</em>, which is a short run that
- * shows which requests the node answers. A path counts until a probe refutes it. No guess depends
- * on an earlier check.
+ * knowledge: a node's path, which needs no build, and its probe. A path counts until a probe
+ * refutes it.
  */
-public final class Discovery {
-  /** Runs programs to see what they are. */
-  public interface Prober {
-    /**
-     * Tries a program with the requests of some challenges, given by their numbers. Returns no
-     * probe for a program that ends quietly before {@code init_ok}, as a library does.
-     */
-    Optional<Probe> probe(UserProgram program, List<String> challenges) throws IOException;
-
-    /** Starts a script in a copy of the project. */
-    TrialResult tryInCopy(UserProgram script) throws IOException;
-  }
-
-  /** The challenges that a program has answered, and the others that it attempts in vain. */
-  public record Probe(Set<String> answered, Set<String> broken) {
-    public static final Probe NOTHING = new Probe(Set.of(), Set.of());
-  }
-
+final class Discovery {
   private final ProjectFile usersKeys;
   private final ProgramSearch search;
   private final List<UserProgram> nodes;
-  private final Prober prober;
+  private final Probes prober;
+  private final DryRun.Runner dryRunner;
   private final ProgramNames names;
   private final Map<UserProgram, Probe> probes = new HashMap<>();
-  private final Map<UserProgram, TrialResult> trials = new HashMap<>();
+  private final Map<UserProgram, DryRun.Result> dryRuns = new HashMap<>();
 
-  Discovery(ProjectFile usersKeys, ProgramSearch search, List<UserProgram> nodes, Prober prober) {
+  Discovery(
+      ProjectFile usersKeys,
+      ProgramSearch search,
+      List<UserProgram> nodes,
+      Probes prober,
+      DryRun.Runner dryRunner) {
     this.usersKeys = usersKeys;
     this.search = search;
     this.nodes = new ArrayList<>(nodes);
     this.prober = prober;
+    this.dryRunner = dryRunner;
     names = new ProgramNames(usersKeys.root());
   }
 
@@ -62,18 +53,18 @@ public final class Discovery {
   }
 
   /**
-   * Starts a script in a copy of the project, unless that has been done, and returns the result. A
-   * tool is no longer among the nodes afterward.
+   * Gives a script its dry run, unless that has been done, and returns the result. A tool is no
+   * longer among the nodes afterward.
    */
-  TrialResult tryIfScript(UserProgram node) throws IOException {
-    if (search.isScript(node) && search.nodes().contains(node) && !trials.containsKey(node)) {
-      trials.put(node, prober.tryInCopy(node));
+  DryRun.Result dryRunIfScript(UserProgram node) throws IOException {
+    if (search.isScript(node) && search.nodes().contains(node) && !dryRuns.containsKey(node)) {
+      dryRuns.put(node, dryRunner.run(usersKeys.root(), node));
     }
-    TrialResult trial = trials.getOrDefault(node, TrialResult.SAFE);
-    if (trial.isTool()) {
+    DryRun.Result result = dryRuns.getOrDefault(node, DryRun.Result.SAFE);
+    if (result.isTool()) {
       markAsTool(node);
     }
-    return trial;
+    return result;
   }
 
   private void markAsTool(UserProgram node) {
@@ -96,7 +87,7 @@ public final class Discovery {
   /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
   void verify(UserProgram node, String challenge) throws IOException {
     if (!probes.containsKey(node)
-        && prober.probe(node, List.of(challenge)).orElse(Probe.NOTHING).equals(Probe.NOTHING)) {
+        && prober.run(node, List.of(challenge)).orElse(Probe.NOTHING).equals(Probe.NOTHING)) {
       probe(node::equals);
     }
     if (answersOnlyOthers(node, challenge)) {
@@ -108,8 +99,8 @@ public final class Discovery {
   void probe(Predicate<UserProgram> isSelected) throws IOException {
     for (UserProgram node : select(isSelected.and(each -> !probes.containsKey(each)))) {
       Optional<Probe> result =
-          tryIfScript(node).isSafe()
-              ? prober.probe(node, Course.challenges())
+          dryRunIfScript(node).isSafe()
+              ? prober.run(node, Course.challenges())
               : Optional.of(Probe.NOTHING);
       Probe probe = result.orElse(Probe.NOTHING);
       // A node that answers nothing, as after a typo, shows its challenges only in its source.
@@ -154,9 +145,12 @@ public final class Discovery {
     return guesses;
   }
 
-  /** Returns whether a node's path or its answers show that it is for a challenge. */
-  boolean isEvidentlyFor(UserProgram node, String challenge) {
-    return isNamedFor(node, challenge) || answers(node, challenge);
+  /** Returns the strongest evidence that a candidate is for the challenge of a part. */
+  Reason reasonFor(UserProgram node, Lesson lesson) {
+    if (isNamedFor(node, lesson.challenge())) {
+      return Reason.NAMED;
+    }
+    return answers(node, lesson.challenge()) ? Reason.ANSWERS : Reason.ATTEMPTS;
   }
 
   /**
@@ -281,7 +275,8 @@ public final class Discovery {
   List<String> possiblePartsOf(UserProgram program) {
     boolean isUnknown = !isNamed(program) && probeOf(program).answered().isEmpty();
     return Course.challenges().stream()
-        .filter(challenge -> isUnknown || isEvidentlyFor(program, challenge))
+        .filter(
+            challenge -> isUnknown || isNamedFor(program, challenge) || answers(program, challenge))
         .flatMap(challenge -> names.bestParts(program, Course.lessonsOf(challenge)).stream())
         .toList();
   }

@@ -30,6 +30,23 @@ import java.util.Optional;
  * of its own.
  */
 public final class DryRun implements Trace {
+  /** Starts a script in a copy of a project, as {@link DryRun#run} does. */
+  public interface Runner {
+    Result run(Path root, UserProgram script) throws IOException;
+  }
+
+  /**
+   * What a script has done in the copy of its project.
+   *
+   * @param isSafe whether the script has answered {@code init}, or has left the user's files alone
+   * @param isTool whether it has written files and exited with status 0. Any other script that is
+   *     not safe may be a broken node.
+   * @param exit describes the end of a script that is not safe, with the last lines of its stderr
+   */
+  public record Result(boolean isSafe, boolean isTool, String exit) {
+    static final Result SAFE = new Result(/* isSafe= */ true, /* isTool= */ false, "");
+  }
+
   private static final OfficialTest ONLY_INIT =
       OfficialTest.of("echo").nodeCount(1).rate(0).with(TestOption.HEAL, "none").build();
 
@@ -44,19 +61,18 @@ public final class DryRun implements Trace {
    * A hidden directory may hold a whole environment, so the first copy has none. It may also hold a
    * generator's templates, so a script that has not answered {@code init} starts again with them.
    */
-  public static TrialResult run(Path root, UserProgram script) throws IOException {
+  public static Result run(Path root, UserProgram script) throws IOException {
     List<Path> all = ProjectFiles.filesToCopy(root).files();
     List<Path> visible =
         all.stream().filter(file -> !("/" + root.relativize(file)).matches(".*/[.].*/.*")).toList();
-    DryRun trial = new DryRun();
-    TrialResult result = trial.runInCopy(root, visible, script);
-    return trial.hasAnsweredInit || visible.equals(all)
+    DryRun dryRun = new DryRun();
+    Result result = dryRun.runInCopy(root, visible, script);
+    return dryRun.hasAnsweredInit || visible.equals(all)
         ? result
-        : trial.runInCopy(root, all, script);
+        : dryRun.runInCopy(root, all, script);
   }
 
-  private TrialResult runInCopy(Path root, List<Path> files, UserProgram script)
-      throws IOException {
+  private Result runInCopy(Path root, List<Path> files, UserProgram script) throws IOException {
     try (CleanupScope scope = CleanupScope.open()) {
       // The copy has a parent, so that a write beside the project is noticed too.
       Path parent = scope.newDirectory();
@@ -73,7 +89,7 @@ public final class DryRun implements Trace {
                     simulation -> simulation.limitingMainPhase(Duration.ZERO), StderrFilter.NONE)
                 .run(ONLY_INIT, /* seed= */ 1, this);
       } catch (UserError cannotStart) {
-        return TrialResult.SAFE; // The script's test reports the cause, with the user's own path.
+        return Result.SAFE; // The script's test reports the cause, with the user's own path.
       }
       List<Path> written = ProjectFiles.filesToCopy(parent).touchedSince(before);
       Optional<Exited> exit =
@@ -84,12 +100,12 @@ public final class DryRun implements Trace {
               .findFirst();
       boolean isTool = !written.isEmpty() && exit.isPresent() && exit.get().exitStatus() == 0;
       if (hasAnsweredInit || (!isTool && Collections.disjoint(written, before.files()))) {
-        return TrialResult.SAFE;
+        return Result.SAFE;
       }
       String end =
           exit.map(each -> each.summary() + "\n" + String.join("\n", each.stderr().context()))
               .orElse("");
-      return new TrialResult(/* isSafe= */ false, isTool, end.replace(copy + "/", ""));
+      return new Result(/* isSafe= */ false, isTool, end.replace(copy + "/", ""));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.glomers.check.guess;
 
+import dev.glomers.check.guess.Candidate.Reason;
+import dev.glomers.check.ladder.PartResult;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
@@ -11,8 +13,7 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,148 +21,112 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A learner's project as one check finds it. It knows the program of each part, which is the first
- * of these that exists:
- *
- * <ol>
- *   <li>the program that a key of the {@link ProjectFile} names, or that {@link Discovery} has
- *       guessed;
- *   <li>the program of the nearest earlier part of the same challenge, because a learner begins
- *       each part with the previous solution;
- *   <li>once the nodes have been probed, the program of the nearest later part of the same
- *       challenge.
- * </ol>
- *
- * <p>A program that is only guessed may have <em>rivals</em>, which are the other programs that the
- * user may mean. A verdict stands only if it is the same for all of them.
+ * The candidates for the parts of one project, by the rules of {@linkplain dev.glomers.check.guess
+ * this package}. A probe is slow, so it waits until it matters, and the candidates may change
+ * during a check. One thread at a time may use an instance.
  */
 public final class Guess {
-  private static final String HOW_TO_BEGIN =
-      "Name your program in glomers.properties or with --go, --cargo or --bin. To start a new project,"
-          + " run glomers init quarkus (or go, rust, java, python).";
+  /** Tests a rival against the part for which it is a candidate. */
+  public interface RivalTests {
+    PartResult run(Candidate rival) throws IOException;
+  }
 
-  @SuppressWarnings("InlineFormatString") // This advice stands beside its alternatives.
-  private static final String HOW_TO_NAME =
-      "%s looks like part of a node, but Glomers cannot tell how to build and start it. Create the file %s with the two lines"
-          + " \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
-
-  private static final String HOW_TO_SELECT =
-      "If one of the programs above is your node, put its line into glomers.properties. Otherwise, name your"
-          + " node in that file, or with --go, --cargo or --bin.";
-
-  /** A repository may have thousands of scripts, whose list would help nobody. */
-  private static final int MAX_LISTED_PROGRAMS = 30;
-
+  private final List<Part> askedParts;
+  private final Probes probes;
+  private final Consumer<String> notices;
   private final ProgramSearch search;
   private final Discovery discovery;
   private final ProjectFile found;
   private final ProjectFile usersKeys;
-  private final Consumer<String> notices;
+  private final boolean isFileOfUser;
 
   /** Whether the only node is a program that an earlier command line has named. */
   private final boolean usesNamedProgram;
 
   /** The user's keys, followed by the guesses. */
-  private ProjectFile file;
+  private ProjectFile keys;
 
   private boolean hasProbed;
 
   /**
    * Reads a project, and guesses the programs of its open parts.
    *
-   * @param askedPart the number of the first part that the user has asked about
+   * @param askedParts the parts that the user has asked about
    * @throws UserError if the project's file is invalid, or if the directory has no node at all
    */
-  public Guess(Path root, String askedPart, Discovery.Prober prober, Consumer<String> notices)
+  public Guess(
+      Path root,
+      List<Part> askedParts,
+      Probes probes,
+      DryRun.Runner dryRunner,
+      Consumer<String> notices)
       throws IOException {
+    this.askedParts = askedParts;
+    this.probes = probes;
     this.notices = notices;
     found = ProjectFile.read(root);
-    usersKeys = found.withoutGuesses();
-    file = usersKeys;
+    isFileOfUser = GuessFile.isUsers(found);
+    usersKeys = GuessFile.withoutGuesses(found);
+    keys = usersKeys;
     search = ProgramSearch.run(root);
-    usesNamedProgram = search.nodes().isEmpty() && found.namedProgram().isPresent();
-    List<UserProgram> nodes =
-        usesNamedProgram ? List.of(found.namedProgram().orElseThrow()) : search.nodes();
-    discovery = new Discovery(usersKeys, search, nodes, prober);
-    hasProbed = !isConfigured();
+    Optional<UserProgram> named = GuessFile.namedProgramOf(found);
+    usesNamedProgram = search.nodes().isEmpty() && named.isPresent();
+    List<UserProgram> nodes = usesNamedProgram ? List.of(named.orElseThrow()) : search.nodes();
+    discovery = new Discovery(usersKeys, search, nodes, probes, dryRunner);
+    hasProbed = usersKeys.programs().isEmpty();
     if (hasProbed) {
       discovery.probeUnnamed();
     }
-    updateGuesses();
-    if (file.programs().isEmpty() && nodes.isEmpty()) {
-      saveGuesses();
+    updateKeys();
+    if (keys.programs().isEmpty() && nodes.isEmpty()) {
+      save();
       if (!search.tools().isEmpty()) {
-        notices.accept(String.join("\n", describeUnusedPrograms(askedPart)));
+        notices.accept(String.join("\n", describeUnusedPrograms(askedParts.get(0))));
       }
-      throw new UserError("found no node in %s. %s".formatted(root, adviceWithoutNode()));
+      throw new UserError("found no node in %s. %s".formatted(root, search.adviceWithoutNode()));
     }
   }
 
-  /** Probes all nodes, which may give the open parts a program. */
-  public void searchMissing() throws IOException {
-    hasProbed = true;
-    discovery.probeAll();
-    updateGuesses();
-  }
-
-  /** Probes the program of a part if that is only a guess, and corrects the guess. */
-  public void verifyGuess(Part part, String challenge) throws IOException {
-    ProgramSettings tested = programOf(part).orElseThrow();
-    for (UserProgram node : Set.copyOf(discovery.guesses().values())) {
-      if (tested.starts(node) && !usersKeys.assigns(part.name())) {
-        discovery.verify(node, challenge);
-      }
-    }
-    updateGuesses();
-  }
-
-  /** Probes a rival, which may turn out to be no node, or the node of another challenge. */
-  public void verifyRival(ProgramSettings rival) throws IOException {
-    discovery.probe(rival::starts);
-    updateGuesses();
+  /** Returns the program of a part's best candidate. */
+  public Optional<ProgramSettings> programOf(Part part) {
+    return ownOrBorrowed(Course.numberOf(part)).or(() -> findStandIn(part));
   }
 
   /**
-   * Starts a script in a copy of the project, unless the user has named it. If the script turns out
-   * to be a tool, the part gets another program.
+   * Returns the best candidate for a part, followed by its rivals.
    *
-   * @throws UserError if the script must not run in the project itself
+   * @param isSolved whether the best candidate solves the part. If a borrowed program does not, the
+   *     programs of the challenge's other parts are rivals too.
    */
-  public void tryIfGuessedScript(Part part, ProgramSettings program) throws IOException {
-    Optional<UserProgram> node = nodeOf(program);
-    if (node.isEmpty() || usersKeys.programs().stream().anyMatch(program::selectsSameAs)) {
-      return;
-    }
-    TrialResult trial = discovery.tryIfScript(node.get());
-    if (!trial.isSafe()) {
-      updateGuesses();
-      throw new BuildFailure(
-          "in a copy of the project, it changed one of your files and did not answer init. If it is your node, add this line to %s: %s"
-              .formatted(ProjectFile.NAME, lineThatSelects(Course.numberOf(part), node.get())),
-          trial.exit());
-    }
+  public List<Candidate> candidatesFor(Part part, boolean isSolved) {
+    Optional<Lesson> lesson = Course.lessonOf(part);
+    List<Candidate> candidates =
+        lesson.map(each -> candidatesFor(each, isSolved)).orElse(List.of());
+    Reason withoutGuess = lesson.isPresent() ? Reason.UNKNOWN : Reason.CHOSEN;
+    return candidates.isEmpty()
+        ? programOf(part).stream().map(program -> new Candidate(program, withoutGuess)).toList()
+        : candidates;
   }
 
-  private Optional<UserProgram> nodeOf(ProgramSettings program) {
-    return discovery.nodes().stream().filter(program::starts).findFirst();
-  }
-
-  /**
-   * Returns the rivals of a part's program. The programs of the challenge's other parts count only
-   * if this part has no program of its own, and the one that it has borrowed does not solve it.
-   */
-  public List<ProgramSettings> rivalsOf(Lesson lesson, boolean isSolved) {
+  private List<Candidate> candidatesFor(Lesson lesson, boolean isSolved) {
     String number = lesson.number();
-    Optional<UserProgram> guess = programOf(number).flatMap(this::nodeOf);
-    if (guess.isEmpty() || isChosen(guess.get(), lesson)) {
-      return List.of();
+    Optional<ProgramSettings> program = ownOrBorrowed(number);
+    Optional<UserProgram> best = program.flatMap(this::nodeOf);
+    if (best.isEmpty() || isChosen(best.get(), lesson)) {
+      return program.stream().map(chosen -> new Candidate(chosen, Reason.CHOSEN)).toList();
     }
-    boolean includesOtherParts = !isSolved && !file.assigns(number);
-    return discovery.alternativesTo(guess.get(), lesson, includesOtherParts).stream()
-        .filter(node -> includesOtherParts || !usesForChallenge(file, node, lesson))
-        .map(node -> usersKeys.with(usersKeys.toLines(number, node)))
-        .map(keys -> keys.settingsOf(number).orElseThrow())
-        .toList();
+    boolean isBorrowed = !keys.assigns(number);
+    Reason reason = isBorrowed ? Reason.BORROWED : discovery.reasonFor(best.get(), lesson);
+    List<Candidate> candidates = new ArrayList<>();
+    candidates.add(new Candidate(program.orElseThrow(), reason));
+    boolean includesOtherParts = isBorrowed && !isSolved;
+    for (UserProgram rival : discovery.alternativesTo(best.get(), lesson, includesOtherParts)) {
+      if (includesOtherParts || !usesForChallenge(keys, rival, lesson)) {
+        ProgramSettings settings = withKeys(Map.of(number, rival)).settingsOf(number).orElseThrow();
+        candidates.add(new Candidate(settings, discovery.reasonFor(rival, lesson)));
+      }
+    }
+    return candidates;
   }
 
   /** A key for one part also speaks for the next parts, unless its program is named for a part. */
@@ -170,30 +135,141 @@ public final class Guess {
         || (usesForChallenge(usersKeys, node, lesson) && !discovery.namesPart(node, lesson));
   }
 
-  private static boolean usesForChallenge(ProjectFile keys, UserProgram node, Lesson lesson) {
+  private static boolean usesForChallenge(ProjectFile file, UserProgram node, Lesson lesson) {
     return Course.lessonsOf(lesson.challenge()).stream()
-        .flatMap(each -> keys.settingsOf(each.number()).stream())
+        .flatMap(each -> file.settingsOf(each.number()).stream())
         .anyMatch(settings -> settings.starts(node));
   }
 
-  private void updateGuesses() {
-    List<String> guesses = toLines(discovery.guesses());
-    List<ProgramSettings> before = file.programs();
-    file = usersKeys.with(guesses);
-    if (!found.isGenerated() && !guesses.isEmpty() && !file.programs().equals(before)) {
+  /** A learner begins each part with the previous solution, so an earlier part lends first. */
+  private Optional<ProgramSettings> ownOrBorrowed(String partNumber) {
+    List<String> donors = new ArrayList<>(List.of(partNumber));
+    for (String challenge : Course.challenges()) {
+      List<String> numbers = Course.lessonsOf(challenge).stream().map(Lesson::number).toList();
+      int position = numbers.indexOf(partNumber);
+      for (int earlier = position - 1; earlier >= 0; earlier--) {
+        donors.add(numbers.get(earlier));
+      }
+      if (position >= 0 && hasProbed) {
+        donors.addAll(numbers.subList(position + 1, numbers.size()));
+      }
+    }
+    return donors.stream()
+        .flatMap(donor -> keys.settingsOf(partNumber, donor).stream())
+        .findFirst();
+  }
+
+  /**
+   * Gives the first part without a program to a node that has failed its probe. The test of that
+   * part then shows the user the reason, such as the compiler's messages.
+   */
+  private Optional<ProgramSettings> findStandIn(Part part) {
+    Optional<String> firstOpenPart =
+        askedParts.stream()
+            .filter(each -> ownOrBorrowed(Course.numberOf(each)).isEmpty())
+            .map(Part::name)
+            .findFirst();
+    if (!usersKeys.programs().isEmpty() || !firstOpenPart.equals(Optional.of(part.name()))) {
+      return Optional.empty();
+    }
+    List<UserProgram> nodes =
+        keys.programs().isEmpty() ? probes.probedNodes() : probes.brokenNodes();
+    return nodes.stream()
+        .filter(node -> !keys.uses(node))
+        .findFirst()
+        .map(node -> ProgramSettings.of(keys.root(), node));
+  }
+
+  private Optional<UserProgram> nodeOf(ProgramSettings program) {
+    return discovery.nodes().stream().filter(program::starts).findFirst();
+  }
+
+  /** Probes all nodes, which may give the open parts a program. */
+  public void probeAll() throws IOException {
+    hasProbed = true;
+    discovery.probeAll();
+    updateKeys();
+  }
+
+  /**
+   * Gives a script its dry run, unless the user has named it. If the script turns out to be a tool,
+   * the part gets another program.
+   *
+   * @throws UserError if the script must not run in the project itself
+   */
+  public void requireSafe(Part part, ProgramSettings program) throws IOException {
+    Optional<UserProgram> node = nodeOf(program);
+    if (node.isEmpty() || usersKeys.programs().stream().anyMatch(program::selectsSameAs)) {
+      return;
+    }
+    DryRun.Result dryRun = discovery.dryRunIfScript(node.get());
+    if (!dryRun.isSafe()) {
+      updateKeys();
+      throw new BuildFailure(
+          "in a copy of the project, it changed one of your files and did not answer init. If it is your node, add this line to %s: %s"
+              .formatted(ProjectFile.NAME, lineThatSelects(Course.numberOf(part), node.get())),
+          dryRun.exit());
+    }
+  }
+
+  /**
+   * Keeps a guess from deciding a verdict: probes a guessed program that has failed, and tests its
+   * rivals. If the part has another program afterward, the caller must begin again with that one.
+   *
+   * @param tested the program of the part's best candidate
+   * @return the result that replaces the program's own, if the rivals call for that
+   */
+  public Optional<Rivalry> verify(
+      Part part, ProgramSettings tested, PartResult result, RivalTests tests) throws IOException {
+    if (result instanceof PartResult.Failed) {
+      probeIfGuessed(part);
+    }
+    if (!programOf(part).equals(Optional.of(tested))) {
+      return Optional.empty();
+    }
+    boolean isSolved = result.verdict().allowsProgress();
+    Map<ProgramSettings, PartResult> results = new LinkedHashMap<>(Map.of(tested, result));
+    for (Candidate rival : candidatesFor(part, isSolved).stream().skip(1).toList()) {
+      PartResult ofRival = tests.run(rival);
+      if (!Rivalry.agree(ofRival, result)) {
+        // The rival may turn out to be no node, or the node of another challenge.
+        discovery.probe(rival.program()::starts);
+        updateKeys();
+      }
+      if (candidatesFor(part, isSolved).stream()
+          .anyMatch(each -> each.program().equals(rival.program()))) {
+        results.put(rival.program(), ofRival);
+      }
+    }
+    if (!programOf(part).equals(Optional.of(tested))) {
+      return Optional.empty();
+    }
+    return Rivalry.among(
+        part, results, each -> lineThatSelects(Course.numberOf(part), nodeOf(each).orElseThrow()));
+  }
+
+  private void probeIfGuessed(Part part) throws IOException {
+    Optional<ProgramSettings> tested = ownOrBorrowed(Course.numberOf(part));
+    for (UserProgram node : Set.copyOf(discovery.guesses().values())) {
+      if (tested.isPresent() && tested.get().starts(node) && !usersKeys.assigns(part.name())) {
+        discovery.verify(node, Course.challengeOf(part));
+        updateKeys();
+      }
+    }
+  }
+
+  private void updateKeys() {
+    List<String> guesses = usersKeys.toLines(discovery.guesses());
+    List<ProgramSettings> before = keys.programs();
+    keys = usersKeys.with(guesses);
+    if (isFileOfUser && !guesses.isEmpty() && !keys.programs().equals(before)) {
       notices.accept(
           "beyond %s, guessing %s".formatted(ProjectFile.NAME, String.join(", ", guesses)));
     }
   }
 
-  private List<String> toLines(Map<String, UserProgram> guesses) {
-    List<String> lines = new ArrayList<>();
-    guesses.forEach((part, node) -> lines.addAll(usersKeys.toLines(part, node)));
-    return lines;
-  }
-
-  private boolean mayReplaceFile() {
-    return found.isGenerated() && !usesNamedProgram;
+  private ProjectFile withKeys(Map<String, UserProgram> programsByPart) {
+    return usersKeys.with(usersKeys.toLines(programsByPart));
   }
 
   /** Returns the guesses without those nodes that have only ever failed a challenge's probe. */
@@ -202,7 +278,7 @@ public final class Guess {
     for (Lesson lesson : Course.lessons()) {
       guesses.computeIfPresent(
           lesson.number(),
-          (part, node) -> discovery.isEvidentlyFor(node, lesson.challenge()) ? node : null);
+          (part, node) -> discovery.reasonFor(node, lesson) == Reason.ATTEMPTS ? null : node);
     }
     return guesses;
   }
@@ -214,21 +290,30 @@ public final class Guess {
   private Map<String, UserProgram> certainGuesses() {
     Map<String, UserProgram> guesses = evidentGuesses();
     Course.lessons().stream()
-        .filter(lesson -> !rivalsOf(lesson, /* isSolved= */ true).isEmpty())
+        .filter(lesson -> candidatesFor(lesson, /* isSolved= */ true).size() > 1)
         .forEach(lesson -> guesses.remove(lesson.number()));
     return guesses;
   }
 
+  private boolean mayReplaceFile() {
+    return !isFileOfUser && !usesNamedProgram;
+  }
+
   /** Returns the keys that the project's file has after this check. */
   private ProjectFile savedKeys() {
-    return mayReplaceFile() ? usersKeys.with(toLines(certainGuesses())) : found;
+    return mayReplaceFile() ? withKeys(certainGuesses()) : found;
+  }
+
+  /** Returns the line that the user can append to the file to assign a program to a part. */
+  private String lineThatSelects(String partNumber, UserProgram program) {
+    return savedKeys().toOverridingLine(partNumber, program);
   }
 
   /** Writes the guesses into the project's file, unless that file is the user's. */
-  public void saveGuesses() throws IOException {
+  public void save() throws IOException {
     Map<String, UserProgram> guesses = evidentGuesses();
     String parts = String.join(", ", guesses.keySet());
-    if (!mayReplaceFile() || (guesses.isEmpty() && !ProjectFile.existsIn(file.root()))) {
+    if (!mayReplaceFile() || (guesses.isEmpty() && !ProjectFile.existsIn(keys.root()))) {
       return;
     }
     List<String> lines = new ArrayList<>();
@@ -237,119 +322,23 @@ public final class Guess {
       lines.add("These guesses are uncertain. Uncomment a line to choose its program:");
       guesses.forEach((part, node) -> lines.add(lineThatSelects(part, node)));
     }
-    lines.addAll(describeUnusedPrograms(""));
+    lines.addAll(new UnusedPrograms(search, discovery, keys, savedKeys()).describe(""));
     List<String> comments = lines.stream().map(line -> "# " + line.strip()).toList();
-    if (savedKeys().with(comments).saveAsGuesses() && !parts.isEmpty()) {
+    if (GuessFile.save(savedKeys().with(comments)) && !parts.isEmpty()) {
       notices.accept(
           "found programs for %s, and recorded them in %s, which you may edit"
               .formatted(parts, ProjectFile.NAME));
     }
   }
 
-  private String adviceWithoutNode() {
-    if (!problems().isEmpty()) {
-      return String.join(" ", problems()); // A problem, such as a missing tool, names its cure.
-    } else if (!search.tools().isEmpty()) {
-      return HOW_TO_SELECT;
-    }
-    return search
-        .findSourceOfNode()
-        .map(path -> HOW_TO_NAME.formatted(file.root().relativize(path), ProjectFile.NAME))
-        .orElse(HOW_TO_BEGIN);
+  /** Lists the programs that no part uses, each as the line that selects it for an open part. */
+  public List<String> describeUnusedPrograms(Part openPart) {
+    return new UnusedPrograms(search, discovery, keys, savedKeys())
+        .describe(Course.numberOf(openPart));
   }
 
-  /** Returns whether a key of the user names any program. */
-  public boolean isConfigured() {
-    return !usersKeys.programs().isEmpty();
-  }
-
-  public Optional<ProgramSettings> programOf(Part part) {
-    return programOf(Course.numberOf(part));
-  }
-
-  private Optional<ProgramSettings> programOf(String partNumber) {
-    List<String> donors = new ArrayList<>(List.of(partNumber));
-    Course.lessons().stream()
-        .filter(lesson -> lesson.number().equals(partNumber))
-        .forEach(lesson -> donors.addAll(neighborsOf(lesson)));
-    return donors.stream()
-        .flatMap(donor -> file.settingsOf(partNumber, donor).stream())
-        .findFirst();
-  }
-
-  /** Returns the numbers of the parts whose program a part may borrow, best first. */
-  private List<String> neighborsOf(Lesson lesson) {
-    List<String> numbers =
-        Course.lessonsOf(lesson.challenge()).stream().map(Lesson::number).toList();
-    int position = numbers.indexOf(lesson.number());
-    List<String> neighbors = new ArrayList<>();
-    for (int earlier = position - 1; earlier >= 0; earlier--) {
-      neighbors.add(numbers.get(earlier));
-    }
-    if (hasProbed) {
-      neighbors.addAll(numbers.subList(position + 1, numbers.size()));
-    }
-    return neighbors;
-  }
-
-  /** Returns the reasons why the search may have missed programs. */
+  /** Returns sentences that say why the search may have missed programs. */
   public List<String> problems() {
-    return search.problems().stream().map("Some programs are unknown: %s."::formatted).toList();
-  }
-
-  /** Returns the line that the user can append to the file to assign a program to a part. */
-  public String lineThatSelects(Part part, ProgramSettings program) {
-    return lineThatSelects(Course.numberOf(part), nodeOf(program).orElseThrow());
-  }
-
-  private String lineThatSelects(String partNumber, UserProgram program) {
-    return savedKeys().toOverridingLine(partNumber, program);
-  }
-
-  /**
-   * Lists the programs that no part uses, each as the line that selects it.
-   *
-   * @param openPart the number of the part that needs a program, or an empty string
-   */
-  public List<String> describeUnusedPrograms(String openPart) {
-    List<String> lines = new ArrayList<>();
-    listUnused("No part uses these nodes:", search.nodes(), openPart, lines);
-    listUnused(
-        "These programs were not run, because they may not be your nodes:",
-        search.tools(),
-        openPart,
-        lines);
-    if (!lines.isEmpty()) {
-      lines.add("Such a line at the end of %s selects its program.".formatted(ProjectFile.NAME));
-      lines.add("Change the line's number if the program solves another part.");
-    }
-    return lines;
-  }
-
-  private void listUnused(
-      String title, List<UserProgram> programs, String openPart, List<String> lines) {
-    List<UserProgram> unused =
-        programs.stream()
-            .filter(program -> !isInUse(program))
-            .limit(MAX_LISTED_PROGRAMS + 1)
-            .toList();
-    if (!unused.isEmpty()) {
-      lines.add(title);
-    }
-    ProjectFile saved = savedKeys();
-    Comparator<String> bestFirst =
-        Comparator.comparing((String part) -> !part.equals(openPart)).thenComparing(file::assigns);
-    for (UserProgram program : unused.subList(0, Math.min(unused.size(), MAX_LISTED_PROGRAMS))) {
-      String part = Collections.min(discovery.possiblePartsOf(program), bestFirst);
-      lines.add("  " + saved.toOverridingLine(part, program));
-    }
-    if (unused.size() > MAX_LISTED_PROGRAMS) {
-      lines.add("  and more");
-    }
-  }
-
-  /** Returns whether a program is that of some part. */
-  public boolean isInUse(UserProgram program) {
-    return file.programs().stream().anyMatch(settings -> settings.starts(program));
+    return search.problems();
   }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * migration, could do harm. A program therefore counts as a node only if its source shows
  * Maelstrom's protocol.
  */
-public final class ProgramSearch {
+final class ProgramSearch {
   /** Matches a reply's type or field, in JSON or as a name in code, and Maelstrom's libraries. */
   private static final Pattern PROTOCOL =
       Pattern.compile(
@@ -101,7 +101,7 @@ public final class ProgramSearch {
   }
 
   /** Searches the files of a project. This runs none of the project's programs. */
-  public static ProgramSearch run(Path root) throws IOException {
+  static ProgramSearch run(Path root) throws IOException {
     ProgramSearch search = new ProgramSearch(root, ProjectFiles.sources(root, List.of()).files());
     search.findGoPrograms();
     search.findCargoBinaries();
@@ -130,7 +130,7 @@ public final class ProgramSearch {
   }
 
   /** Returns the programs that are evidently nodes. */
-  public List<UserProgram> nodes() {
+  List<UserProgram> nodes() {
     return List.copyOf(nodes);
   }
 
@@ -139,7 +139,7 @@ public final class ProgramSearch {
     return List.copyOf(tools);
   }
 
-  /** Returns the reasons why programs may be missing from both lists. */
+  /** Returns sentences that say why programs may be missing from both lists. */
   List<String> problems() {
     return List.copyOf(problems);
   }
@@ -176,9 +176,22 @@ public final class ProgramSearch {
     return program.path().toAbsolutePath().normalize();
   }
 
-  /** Returns a file that shows the protocol. */
-  Optional<Path> findSourceOfNode() {
-    return files.stream().filter(this::showsProtocol).findFirst();
+  /** Tells the user of a project without nodes what to do. */
+  String adviceWithoutNode() {
+    if (!problems.isEmpty()) {
+      return String.join(" ", problems); // A problem, such as a missing tool, names its cure.
+    } else if (!tools.isEmpty()) {
+      return "If one of the programs above is your node, put its line into glomers.properties. Otherwise, name your"
+          + " node in that file, or with --go, --cargo or --bin.";
+    }
+    Optional<Path> source = files.stream().filter(this::showsProtocol).findFirst();
+    if (source.isPresent()) {
+      return root.relativize(source.get())
+          + " looks like part of a node, but Glomers cannot tell how to build and start it. Create the file glomers.properties"
+          + " with the two lines \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
+    }
+    return "Name your program in glomers.properties or with --go, --cargo or --bin. To start a new project,"
+        + " run glomers init quarkus (or go, rust, java, python).";
   }
 
   private boolean showsProtocol(Path file) {
@@ -215,7 +228,7 @@ public final class ProgramSearch {
         try {
           binaries.addAll(CargoProject.listBinaries(manifest));
         } catch (UserError e) {
-          problems.add(String.valueOf(e.getMessage()));
+          problems.add("Some programs are unknown: %s.".formatted(e.getMessage()));
         }
       }
     }

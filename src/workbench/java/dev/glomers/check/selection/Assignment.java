@@ -1,6 +1,5 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.Guess;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
@@ -11,17 +10,6 @@ import java.util.Optional;
 /** Assigns a program to each part. The default methods describe a program of the command line. */
 interface Assignment {
   Optional<ProgramSettings> programOf(Part part);
-
-  /** Makes a further, slower search for the programs of the parts that have none. */
-  default void searchMissing() throws IOException {}
-
-  /** Verifies the guess behind a part that has failed, which may give the part another program. */
-  default void verifyGuess(Part part) throws IOException {}
-
-  /** Returns the project, if its search may have guessed a program. */
-  default Optional<Guess> project() {
-    return Optional.empty();
-  }
 
   /** Returns the present inputs of a built program, if they are known. Any thread may ask. */
   default Optional<Inputs> inputsOf(Part part, ProgramSettings program, NodesUnderTest nodes)

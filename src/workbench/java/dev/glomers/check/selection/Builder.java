@@ -1,6 +1,5 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.TrialResult;
 import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.spec.UserProgram;
@@ -14,9 +13,6 @@ import java.nio.file.Path;
 interface Builder {
   /** Runs the shell command of a {@code build} setting. */
   void runCommand(Path directory, String command) throws IOException;
-
-  /** Starts a script in a copy of a project. */
-  TrialResult tryInCopy(Path root, UserProgram script) throws IOException;
 
   NodesUnderTest buildForSimulator(UserProgram program) throws IOException;
 

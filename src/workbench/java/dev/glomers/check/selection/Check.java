@@ -1,8 +1,11 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.Candidate;
+import dev.glomers.check.guess.DryRun;
 import dev.glomers.check.guess.Guess;
+import dev.glomers.check.guess.Probes;
+import dev.glomers.check.guess.Rivalry;
 import dev.glomers.check.ladder.PartResult;
-import dev.glomers.check.ladder.PartResult.Failed;
 import dev.glomers.check.ladder.PartResult.NoProgram;
 import dev.glomers.check.ladder.PartTester;
 import dev.glomers.check.selection.PartStatus.Origin;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +54,10 @@ public final class Check {
   private final CheckRequest request;
   private final BuildPipeline pipeline;
   private final Assignment assignment;
+
+  /** The guess behind the assignment, or null if the check guesses no programs. */
+  private final @Nullable Guess guess;
+
   private final RememberedPasses passes;
   private final PartTester tester;
   private final Listener listener;
@@ -74,11 +82,13 @@ public final class Check {
       Path root,
       BuildPipeline pipeline,
       Assignment assignment,
+      @Nullable Guess guess,
       PartTester tester,
       Listener listener) {
     this.request = request;
     this.pipeline = pipeline;
     this.assignment = assignment;
+    this.guess = guess;
     this.tester = tester;
     this.listener = listener;
     passes = new RememberedPasses(root, CacheDirectory.ofProject(root), request.usesProject());
@@ -92,21 +102,28 @@ public final class Check {
    * @throws java.util.concurrent.CancellationException if the thread is interrupted
    */
   public static CheckResult run(
-      CheckRequest request, Path directory, Builder builder, PartTester tester, Listener listener)
+      CheckRequest request,
+      Path directory,
+      Builder builder,
+      DryRun.Runner dryRunner,
+      PartTester tester,
+      Listener listener)
       throws IOException {
     try (BuildPipeline pipeline = new BuildPipeline(builder, tester, listener)) {
       if (request.usesProject() && !runsBeanOfClone(request.parts().get(0), directory)) {
         Path root = ProjectFile.findRoot(directory);
-        ProjectAssignment project =
-            new ProjectAssignment(root, builder, pipeline, request, listener::notice);
+        Probes probes = new Probes(request.course(), pipeline::probe, listener::notice);
+        Guess guess = new Guess(root, request.parts(), probes, dryRunner, listener::notice);
+        Assignment project = new ProjectAssignment(root, request.spec(), guess, probes);
         CheckResult result =
-            new Check(request, root, pipeline, project, tester, listener)
+            new Check(request, root, pipeline, project, guess, tester, listener)
                 .checkParts(request.parts());
-        project.saveGuesses();
+        guess.save();
         return result;
       }
       ProgramSettings named = request.namedSettings(directory);
-      return new Check(request, directory, pipeline, part -> Optional.of(named), tester, listener)
+      return new Check(
+              request, directory, pipeline, part -> Optional.of(named), null, tester, listener)
           .checkParts(NamedProgram.prepare(request, directory, pipeline, listener::notice));
     }
   }
@@ -140,7 +157,7 @@ public final class Check {
     Assignment assignment =
         request.usesProject() ? new BeanAssignment(project, sources, mode) : namedSolution;
     try (BuildPipeline pipeline = new BuildPipeline(new InstalledTools(mode), tester, listener)) {
-      return new Check(request, root, pipeline, assignment, tester, listener)
+      return new Check(request, root, pipeline, assignment, null, tester, listener)
           .checkParts(request.parts());
     }
   }
@@ -207,10 +224,7 @@ public final class Check {
       if (last.isPresent() && last.get().allowsProgress()) {
         continue;
       }
-      if (last.isPresent() && assignment.programOf(part).isEmpty()) {
-        assignment.searchMissing();
-      }
-      if (assignment.programOf(part).isPresent()) {
+      if ((last.isPresent() ? searchProgramOf(part) : assignment.programOf(part)).isPresent()) {
         return Optional.of(part);
       }
     }
@@ -225,12 +239,16 @@ public final class Check {
         .isPresent();
   }
 
-  private PartStatus check(Part part) throws IOException {
-    // The search runs programs, so it waits until the learner needs a further program.
-    if (assignment.programOf(part).isEmpty()) {
-      assignment.searchMissing();
+  /** The search runs programs, so it waits until the learner needs a further program. */
+  private Optional<ProgramSettings> searchProgramOf(Part part) throws IOException {
+    if (guess != null && guess.programOf(part).isEmpty()) {
+      guess.probeAll();
     }
-    Optional<ProgramSettings> program = assignment.programOf(part);
+    return assignment.programOf(part);
+  }
+
+  private PartStatus check(Part part) throws IOException {
+    Optional<ProgramSettings> program = searchProgramOf(part);
     if (program.isEmpty() || isSuperseded(part, program.get())) {
       return statusOf(part).orElseThrow();
     }
@@ -244,18 +262,18 @@ public final class Check {
     }
     ResultOfBuild tested = pipeline.test(part, program.get(), judge);
     Tasks.throwIfCanceled();
-    if (tested.result() instanceof Failed) {
-      assignment.verifyGuess(part);
-    }
-    Rivalry rivalry = new Rivalry(part, assignment, tested.result());
-    if (assignment.programOf(part).equals(program)) {
-      rivalry.testRivals(rival -> testRival(part, rival));
-    }
-    // A probe or the trial of a script may have given the part another program.
+    Optional<Rivalry> rivalry =
+        guess == null
+            ? Optional.empty()
+            : guess.verify(part, program.get(), tested.result(), rival -> testRival(part, rival));
+    // A probe or a dry run may have given the part another program.
     if (!assignment.programOf(part).equals(program)) {
       return check(part);
     }
-    PartStatus status = rivalry.toStatus(tested.origin());
+    PartStatus status =
+        rivalry.isPresent()
+            ? PartStatus.of(part, rivalry.get())
+            : PartStatus.of(part, assignment, tested.result(), tested.origin());
     if (status.isCurrent()) {
       passes.record(
           part,
@@ -297,10 +315,15 @@ public final class Check {
     }
   }
 
-  private PartResult testRival(Part part, ProgramSettings rival) throws IOException {
+  private PartResult testRival(Part part, Candidate candidate) throws IOException {
+    ProgramSettings rival = candidate.program();
     CacheDirectory cache = CacheDirectory.ofRival(rival);
     RememberedPasses ofRival = new RememberedPasses(rival.root(), cache, /* isOfProject= */ true);
-    PartJudge judge = judgeOf(part, rival, ofRival, tester.withFilesIn(cache));
+    String notice =
+        "testing %s too, because it may be your program for %s: %s"
+            .formatted(PartStatus.nameOf(part, rival), part, candidate.reason().describe());
+    PartJudge judge =
+        judgeOf(part, rival, ofRival, tester.withFilesIn(cache), change -> Optional.of(notice));
     confirmLastPasses(List.of(judge));
     ResultOfBuild tested = pipeline.test(part, rival, judge);
     Tasks.throwIfCanceled();
@@ -311,29 +334,34 @@ public final class Check {
   }
 
   private PartJudge judgeOf(Part part, ProgramSettings program) {
-    return judgeOf(part, program, passes, tester);
+    return judgeOf(
+        part,
+        program,
+        passes,
+        tester,
+        change -> change.map(text -> "testing " + part + " again, because " + text));
   }
 
+  /**
+   * Creates the judge of a program.
+   *
+   * @param toNotice gives the notice that precedes the tests, from the change since the last pass
+   */
   private PartJudge judgeOf(
-      Part part, ProgramSettings program, RememberedPasses ownPasses, PartTester ownTester) {
+      Part part,
+      ProgramSettings program,
+      RememberedPasses ownPasses,
+      PartTester ownTester,
+      UnaryOperator<Optional<String>> toNotice) {
     TestSpec spec =
         request.spec().but().part(part.name()).program(program.program().orElse(null)).build();
-    boolean isRival = !assignment.programOf(part).equals(Optional.of(program));
     PartJudge.Tests tests =
         (nodes, change) -> {
-          Optional<Guess> project = assignment.project();
-          if (project.isPresent() && nodes.buildHash().isEmpty()) {
-            project.get().tryIfGuessedScript(part, program);
+          if (guess != null && nodes.buildHash().isEmpty()) {
+            guess.requireSafe(part, program);
           }
           Optional.ofNullable(unannounced.getAndSet(null)).ifPresent(listener::beforeRetest);
-          if (isRival) {
-            listener.notice(
-                "testing %s too, because it may be your program for %s"
-                    .formatted(PartStatus.nameOf(part, program), part));
-          } else {
-            change.ifPresent(
-                text -> listener.notice("testing " + part + " again, because " + text));
-          }
+          toNotice.apply(change).ifPresent(listener::notice);
           return ownTester.test(spec, part, nodes);
         };
     return new PartJudge(

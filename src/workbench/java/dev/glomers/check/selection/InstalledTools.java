@@ -1,7 +1,5 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.DryRun;
-import dev.glomers.check.guess.TrialResult;
 import dev.glomers.guest.source.BuildTool;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
@@ -32,11 +30,6 @@ public record InstalledTools(StartMode mode) implements Builder {
         throw new BuildFailure("the build failed: " + command, build.stdout());
       }
     }
-  }
-
-  @Override
-  public TrialResult tryInCopy(Path root, UserProgram script) throws IOException {
-    return DryRun.run(root, script);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.ProgramSearch;
+import dev.glomers.check.guess.GuessFile;
 import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.beans.BeanProject;
@@ -60,7 +60,8 @@ final class NamedProgram {
   private static void recordIfOnlyProgram(
       UserProgram program, Path directory, Consumer<String> notices) {
     try {
-      if (!hasOwnPrograms(directory) && ProjectFile.saveNamedProgram(directory, program)) {
+      if (BeanProject.find(directory).isEmpty()
+          && GuessFile.recordIfOnlyProgram(directory, program)) {
         notices.accept(
             "recorded %s in %s, so you need not name it again"
                 .formatted(program.name(), ProjectFile.NAME));
@@ -68,15 +69,5 @@ final class NamedProgram {
     } catch (IOException | UserError noProject) {
       // The directory is read-only, or too large for a project. This check needs no record.
     }
-  }
-
-  /** A program that was only named earlier does not count, so that the next one replaces it. */
-  private static boolean hasOwnPrograms(Path directory) throws IOException {
-    boolean hasOwnFile =
-        ProjectFile.existsIn(ProjectFile.findRoot(directory))
-            && ProjectFile.read(directory).namedProgram().isEmpty();
-    return hasOwnFile
-        || BeanProject.find(directory).isPresent()
-        || !ProgramSearch.run(directory).nodes().isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.Rivalry;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.part.Part;
 import dev.glomers.session.project.ProgramSettings;
@@ -40,6 +41,12 @@ public record PartStatus(
     }
     boolean isBean = settings.get().program().isEmpty();
     return new PartStatus(part, nameOf(part, settings.get()), isBean, result, origin, List.of());
+  }
+
+  static PartStatus of(Part part, Rivalry rivalry) {
+    String name = nameOf(part, rivalry.unsolved());
+    return new PartStatus(
+        part, name, false, rivalry.result(), Origin.THIS_CHECK, rivalry.choices());
   }
 
   static String nameOf(Part part, ProgramSettings program) {

@@ -8,8 +8,8 @@
  * the built program have passed before. In a Quarkus project, {@code BeanCheck} builds the beans
  * before the check begins.
  *
- * <p>Two classes guard against a wrong guess. A {@code Rivalry} tests the other programs that may
- * be meant, and a {@code DryRun} keeps a script from changing the user's files.
+ * <p>The programs of any other project come from a {@link dev.glomers.check.guess.Guess}. The check
+ * hands it each result, because a failure or a rival may show that the guess is wrong.
  *
  * <p>The pipeline builds and runs programs only through a {@code Builder} and a {@code PartTester},
  * so a test of this package can replace both.

@@ -5,10 +5,8 @@ import dev.glomers.part.Parts;
 import dev.glomers.session.project.ProgramSettings.Setting;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.text.Sha256;
 import dev.glomers.support.text.ShellWords;
 import dev.glomers.support.text.Spelling;
-import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -43,13 +41,6 @@ public final class ProjectFile {
 
   private static final List<String> SETTINGS =
       List.of("go", "cargo", "bin", "args", "build", "source", "program");
-
-  private static final String HEADER =
-      """
-      # Tells glomers check which program solves which part. You may edit this file.
-      # A key such as 3.go applies to a whole challenge, and 3d.go to one part.
-      # A part without a key uses the program of the part before it.
-      """;
 
   private final List<String> partNames;
   private final Path root;
@@ -96,7 +87,7 @@ public final class ProjectFile {
   public static ProjectFile read(Path root) throws IOException {
     List<String> partNames = Parts.find().names();
     if (!existsIn(root)) {
-      return new ProjectFile(partNames, root, withChecksum(HEADER));
+      return new ProjectFile(partNames, root, "");
     }
     Path path = root.resolve(NAME);
     UserError.throwUnless(
@@ -148,25 +139,8 @@ public final class ProjectFile {
     return root;
   }
 
-  /** Returns whether the file holds nothing but guesses, so that a check may replace it. */
-  public boolean isGenerated() {
-    return isGenerated(text);
-  }
-
-  /** Returns whether a text is that of a file of guesses. */
-  public static boolean isGenerated(String text) {
-    String unixText = text.replace("\r\n", "\n");
-    return unixText.equals(withChecksum(unixText.substring(unixText.indexOf('\n') + 1)));
-  }
-
-  private static String withChecksum(String body) {
-    return "# Each check guesses these lines anew, until you edit the file (checksum %.8s).\n%s"
-        .formatted(Sha256.of(body), body);
-  }
-
-  /** Returns this file if it is the user's, and otherwise a file without keys. */
-  public ProjectFile withoutGuesses() {
-    return isGenerated() ? new ProjectFile(partNames, root, HEADER) : this;
+  public String text() {
+    return text;
   }
 
   /**
@@ -245,12 +219,25 @@ public final class ProjectFile {
     return partNames.stream().flatMap(part -> settingsOf(part).stream()).distinct().toList();
   }
 
-  /** Returns the lines that assign a program to a part that has no keys. */
-  public List<String> toLines(String partNumber, UserProgram program) {
-    return toLinesWithPrefix(partNumber + ".", program);
+  /** Returns the program that the keys without a number name. */
+  public Optional<UserProgram> programOfAllParts() {
+    return new ProgramSettings(root, settingsWithPrefix("")).program();
   }
 
-  private List<String> toLinesWithPrefix(String prefix, UserProgram program) {
+  /** Returns whether a program is that of some part. */
+  public boolean uses(UserProgram program) {
+    return programs().stream().anyMatch(settings -> settings.starts(program));
+  }
+
+  /** Returns the lines that assign programs to parts that have no keys. */
+  public List<String> toLines(Map<String, UserProgram> programsByPartNumber) {
+    List<String> lines = new ArrayList<>();
+    programsByPartNumber.forEach((part, program) -> lines.addAll(toLines(part + ".", program)));
+    return lines;
+  }
+
+  /** Returns the lines that name a program, with a prefix such as "3b." before each key. */
+  public List<String> toLines(String prefix, UserProgram program) {
     return ProgramSettings.of(root, program).settings().entrySet().stream()
         .map(entry -> prefix + entry.getKey() + "=" + escape(entry.getValue().value()))
         .toList();
@@ -259,7 +246,7 @@ public final class ProjectFile {
   /** Returns the one line that, at the end of this file, assigns a program to a part. */
   public String toOverridingLine(String partNumber, UserProgram program) {
     ProgramSettings wanted = ProgramSettings.of(root, program);
-    for (String line : toLines(partNumber, program)) {
+    for (String line : toLines(partNumber + ".", program)) {
       if (with(List.of(line)).settingsOf(partNumber).filter(wanted::selectsSameAs).isPresent()) {
         return line;
       }
@@ -275,35 +262,11 @@ public final class ProjectFile {
 
   /** Returns a copy with further lines. The file on disk is unchanged. */
   public ProjectFile with(List<String> lines) {
-    return lines.isEmpty()
-        ? this
-        : new ProjectFile(partNames, root, text + "\n" + String.join("\n", lines) + "\n");
+    return lines.isEmpty() ? this : withText(text + "\n" + String.join("\n", lines) + "\n");
   }
 
-  /**
-   * Records a program of the command line as a guess, and returns whether the file changed. No
-   * other guess has keys without a number.
-   */
-  public static boolean saveNamedProgram(Path root, UserProgram program) throws IOException {
-    ProjectFile empty = read(root).withoutGuesses();
-    return empty.with(empty.toLinesWithPrefix("", program)).saveAsGuesses();
-  }
-
-  /** Returns the program that {@link #saveNamedProgram} has recorded in this file. */
-  public Optional<UserProgram> namedProgram() {
-    return isGenerated()
-        ? new ProgramSettings(root, settingsWithPrefix("")).program()
-        : Optional.empty();
-  }
-
-  /** Writes these guesses unless the file on disk is the user's. Returns whether it changed. */
-  public boolean saveAsGuesses() throws IOException {
-    String newText = withChecksum(text);
-    ProjectFile onDisk = read(root);
-    boolean replaces = onDisk.isGenerated() && !onDisk.text.equals(newText);
-    if (replaces) {
-      TextFiles.replace(root.resolve(NAME), newText);
-    }
-    return replaces;
+  /** Returns a copy with another text. The file on disk is unchanged. */
+  public ProjectFile withText(String newText) {
+    return new ProjectFile(partNames, root, newText);
   }
 }

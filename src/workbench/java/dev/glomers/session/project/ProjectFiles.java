@@ -75,7 +75,7 @@ public final class ProjectFiles {
         });
   }
 
-  /** Lists the files that the trial of a script copies. Secrets and products stay behind. */
+  /** Lists the files that belong in a copy of a project. Secrets and products stay behind. */
   public static FileSnapshot filesToCopy(Path root) throws IOException {
     return FileSnapshot.of(
         List.of(root),
