@@ -8,6 +8,7 @@ import dev.glomers.history.Anomaly;
 import dev.glomers.history.Evidence;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.session.nodes.Budget;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.NodeFactory;
@@ -25,7 +26,7 @@ import java.util.Optional;
  *
  * @param capsRate whether to lower the request rate of each test to {@link #CAPPED_RATE}
  */
-public record FactoryNodes(NodeFactory factory, boolean capsRate)
+public record FactoryNodes(NodeFactory factory, boolean capsRate, boolean mayDifferNatively)
     implements NodesUnderTest.Simulated {
   /** A tenth of the official request rate of parts 2, 5 and 6. */
   private static final double CAPPED_RATE = 100;
@@ -33,6 +34,15 @@ public record FactoryNodes(NodeFactory factory, boolean capsRate)
   /** Creates nodes whose request rate only the quick suite caps. */
   public FactoryNodes(NodeFactory factory) {
     this(factory, Suite.choose(true, false));
+  }
+
+  public FactoryNodes(NodeFactory factory, boolean capsRate) {
+    this(factory, capsRate, /* mayDifferNatively= */ false);
+  }
+
+  /** Returns the same nodes as a module of Rust would be. */
+  FactoryNodes asRust() {
+    return new FactoryNodes(factory, capsRate, /* mayDifferNatively= */ true);
   }
 
   @Override
@@ -79,11 +89,16 @@ public record FactoryNodes(NodeFactory factory, boolean capsRate)
 
   /** Returns the command's search, with fewer official seeds unless the suite is exhaustive. */
   static Search searchOf(TrialRunner runner) {
-    Search.Budget full = runner.searchBudget();
+    Budget full = runner.nodes().budget();
     long totalCost = Math.min(full.totalCost(), Suite.choose(120_000L, 300_000L, Long.MAX_VALUE));
-    Search.Budget budget =
-        new Search.Budget(
-            totalCost, full.networkWork(), full.raceWork(), full.workPerNode(), full.maxIds());
+    Budget budget =
+        new Budget(
+            totalCost,
+            full.networkWork(),
+            full.raceWork(),
+            full.workPerNode(),
+            full.maxIds(),
+            full.stormLimit());
     return new Search(runner.ladder(), budget, Duration.ZERO);
   }
 

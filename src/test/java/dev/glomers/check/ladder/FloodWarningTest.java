@@ -172,11 +172,6 @@ class FloodWarningTest {
     }
 
     @Override
-    public boolean exitsWithoutInput() {
-      return false;
-    }
-
-    @Override
     public Optional<String> buildHash() {
       return Optional.empty();
     }

@@ -15,6 +15,7 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
+import dev.glomers.session.nodes.Budget;
 import dev.glomers.session.nodes.SimulatedBeans;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.spec.ReplayCommand;
@@ -222,7 +223,7 @@ class LadderTest {
   void nodesThatExchangeNoMessagesAreStillSearchedForRaces() {
     Ladder ladder =
         new Ladder(Parts.find().get("5a"), /* isSimulated= */ true, /* canBePreempted= */ true);
-    Search search = new Search(ladder, Search.Budget.OF_MODULES, Duration.ZERO);
+    Search search = new Search(ladder, Budget.OF_MODULES, Duration.ZERO);
 
     search.beginLaterRounds();
 

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
+import dev.glomers.session.TestRunner;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.simulation.Run;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,14 +131,16 @@ class OfficialRunTest {
         new FactoryNodes(
             node -> new BatchingRegisters(node.bus(), node.scheduler(), 7, Integer.MAX_VALUE));
     NodesUnderTest asProcesses =
-        new NodesUnderTest() {
+        new NodesUnderTest.Real() {
           @Override
           public Optional<String> buildHash() {
             return Optional.empty();
           }
 
           @Override
-          public void close() {}
+          public TestRunner runner(UnaryOperator<Simulation> adjustment, StderrFilter stderr) {
+            throw new AssertionError("the simulator supplies the runs");
+          }
         };
     TestSpec spec = TestSpec.of("6c").properties(Map.of("glomers.part.rate", "100")).build();
 

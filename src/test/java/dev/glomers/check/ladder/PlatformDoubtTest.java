@@ -59,7 +59,8 @@ class PlatformDoubtTest {
         TestSpec.of("3b").program(new UserProgram(Path.of("node"), kind, null, List.of())).build();
     Part part = PartSelector.select(spec).get(0);
     OfficialTest test = variation.apply(part.tests().get(0).but()).build();
-    try (TrialRunner runner = new TrialRunner(spec, part, new FactoryNodes(nodes))) {
+    FactoryNodes ofGo = new FactoryNodes(nodes);
+    try (TrialRunner runner = new TrialRunner(spec, part, kind == Kind.GO ? ofGo : ofGo.asRust())) {
       Outcome outcome = runner.run(Trial.small(test, 1), Trace.NONE);
       assertThat(outcome.hasFailed()).isTrue();
       return PlatformDoubt.about(outcome, runner);

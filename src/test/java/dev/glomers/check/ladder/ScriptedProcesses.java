@@ -105,11 +105,6 @@ final class ScriptedProcesses implements NodesUnderTest.Real {
   }
 
   @Override
-  public boolean exitsWithoutInput() {
-    return false;
-  }
-
-  @Override
   public Optional<String> buildHash() {
     return Optional.empty();
   }

@@ -6,6 +6,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
+import dev.glomers.session.nodes.Budget;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -24,7 +25,7 @@ class SearchTest {
   private Search search;
 
   /** Counts the same official run of the textbook solution until the budget is spent. */
-  private int runOfficialSeeds(String number, Search.Budget budget) throws IOException {
+  private int runOfficialSeeds(String number, Budget budget) throws IOException {
     Trial.Outcome outcome = runFirstOfficialTest(number, budget);
     search.beginOfficialSeeds();
     int count = 0;
@@ -34,8 +35,7 @@ class SearchTest {
     return count;
   }
 
-  private Trial.Outcome runFirstOfficialTest(String number, Search.Budget budget)
-      throws IOException {
+  private Trial.Outcome runFirstOfficialTest(String number, Budget budget) throws IOException {
     Part part = Parts.find().get(number).with(Map.of(Solution.PROPERTY, "textbook"));
     NodesUnderTest.Simulated nodes = (unused, test) -> Simulation.of(part, test);
     try (TrialRunner runner = new TrialRunner(TestSpec.of(number).build(), part, nodes)) {
@@ -64,19 +64,19 @@ class SearchTest {
 
   @Test
   void seedsDoNotReplaceTheDrawnOverlaps() throws IOException {
-    assertThat(runOfficialSeeds("3c", Search.Budget.OF_BEANS)).isEqualTo(30);
+    assertThat(runOfficialSeeds("3c", Budget.OF_BEANS)).isEqualTo(30);
     assertThat(nextRound()).hasSize(4).map(Trial::kind).contains(TrialKind.OVERLAP);
   }
 
   @Test
   void nodesThatCanAffordNoSeedKeepTheDrawnOverlaps() throws IOException {
-    assertThat(runOfficialSeeds("3c", new Search.Budget(1000, 20_000, 0, 0, 0))).isZero();
+    assertThat(runOfficialSeeds("3c", new Budget(1000, 20_000, 0, 0, 0, 0))).isZero();
     assertThat(nextRound()).map(Trial::kind).contains(TrialKind.OVERLAP);
   }
 
   @Test
   void estimateCountsTheWorkThatSmallRunsNeedAndNotTheWholeBudget() throws IOException {
-    long work = runFirstOfficialTest("3a", Search.Budget.OF_BEANS).run().messages();
+    long work = runFirstOfficialTest("3a", Budget.OF_BEANS).run().messages();
 
     assertThat(search.workLeft()).isBetween(29 * work, 32 * work);
   }

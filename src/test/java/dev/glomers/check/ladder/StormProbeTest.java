@@ -231,7 +231,7 @@ class StormProbeTest {
   void stormOfRustNeedsNoNativeRun() {
     UserProgram program = new UserProgram(Path.of("node"), UserProgram.Kind.CARGO, null, List.of());
     TestSpec spec = TestSpec.of("3b").program(program).build();
-    FactoryNodes nodes = new FactoryNodes(node -> new Flooder(node.bus(), 1, () -> {}));
+    FactoryNodes nodes = new FactoryNodes(node -> new Flooder(node.bus(), 1, () -> {})).asRust();
 
     try (TrialRunner runner = new TrialRunner(spec, Parts.find().get("3b"), nodes)) {
       Trial.Outcome storm = runner.findEarlyStorm().orElseThrow();

@@ -12,8 +12,10 @@ import dev.glomers.output.report.FailureReport;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.session.TestRunner;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
+import dev.glomers.session.nodes.Budget;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.world.CannotSimulateException;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -108,6 +111,16 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     @Override
     public Optional<String> buildHash() {
       return isCompiled ? Optional.of(text + isSimulated) : Optional.empty();
+    }
+
+    @Override
+    public TestRunner runner(Part part, UnaryOperator<Simulation> adjustment) {
+      throw new AssertionError("only the tester runs nodes");
+    }
+
+    @Override
+    public Budget budget() {
+      throw new AssertionError("only the tester runs nodes");
     }
 
     @Override

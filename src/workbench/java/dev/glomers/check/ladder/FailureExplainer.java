@@ -60,7 +60,7 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
         runFiles = Optional.of(files.keepRealRun(part, outcome, report));
       }
       boolean isSavedForTest =
-          report.isOfAnotherRun() && runner.simulatesBeans() && files.areInProject();
+          report.isOfAnotherRun() && runner.runsBeans() && files.areInProject();
       return new Finding(
           summary,
           runner.isSimulated(),

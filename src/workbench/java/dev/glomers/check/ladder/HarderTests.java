@@ -72,18 +72,16 @@ final class HarderTests {
               brief.but().nemesis(advisedFaults).build(),
               fewerSeeds));
       OfficialTest advised = official.but().nemesis(advisedFaults).build();
-      for (Trial trial :
-          new Conditions(advised, ladder.isSimulated(), ladder.canBePreempted()).longPartition()) {
+      for (Trial trial : ladder.conditionsOf(advised).longPartition()) {
         trials.add(new Trial(TrialKind.ADVISED_FAULTS, description, trial.test(), trial.seed()));
       }
     }
-    // A simulated run repeats the official clients in many trials, so one seed is enough here.
     trials.addAll(
         Trial.withSeeds(
             TrialKind.MORE_CLIENTS,
             "a test with more clients",
             withMoreClients(transcript),
-            ladder.isSimulated() ? 1 : seeds));
+            ladder.seedsBesideSearch(seeds)));
     if (transcript.messages().stream().anyMatch(RecordedMessage::isToService)) {
       // Nodes that wait for a store cannot answer every client in time.
       OfficialTest patient = withoutAvailability(brief);

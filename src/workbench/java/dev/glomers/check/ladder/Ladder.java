@@ -140,8 +140,7 @@ public final class Ladder {
               TrialKind.SMALL_WITH_FAULTS,
               "a small test with " + describeFaults(last.nemesis()),
               brief.but().nemesis(last.nemesis()).build(),
-              // The simulator's conditions include partitions of every shape.
-              isSimulated || isLargeCluster() ? 1 : SEEDS));
+              seedsBesideSearch(isLargeCluster() ? 1 : SEEDS)));
     }
     if (isSimulated) {
       trials.addAll(conditions().firstRound());
@@ -166,7 +165,19 @@ public final class Ladder {
   }
 
   Conditions conditions() {
-    return new Conditions(lastOfficialTest(), isSimulated, canBePreempted);
+    return conditionsOf(lastOfficialTest());
+  }
+
+  Conditions conditionsOf(OfficialTest test) {
+    return new Conditions(test, isSimulated, canBePreempted);
+  }
+
+  /**
+   * Returns the number of seeds for a test of partitions or of clients. The simulator's search
+   * repeats those in many trials, so it needs only one seed.
+   */
+  int seedsBesideSearch(int seedsOfProcesses) {
+    return isSimulated ? 1 : seedsOfProcesses;
   }
 
   /** Returns whether a trial lasts so long that repeating it would make the user wait. */

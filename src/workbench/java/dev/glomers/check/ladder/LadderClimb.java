@@ -92,7 +92,7 @@ public final class LadderClimb {
               trials.isSimulated()
                   ? TrialSchedule.onDemand(trials)
                   : new OverlappingSchedule(trials, evidence, isSerial)) {
-        Search search = new Search(trials.ladder(), trials.searchBudget(), searchTime);
+        Search search = new Search(trials.ladder(), nodes.budget(), searchTime);
         LadderClimb climb =
             new LadderClimb(
                 part, trials, schedule, new FailureExplainer(part, trials, files), search);
@@ -212,7 +212,7 @@ public final class LadderClimb {
       return Optional.empty();
     }
     try {
-      Outcome next = await(suspicion.get().nextTrial(runner.searchBudget().maxIds()));
+      Outcome next = await(suspicion.get().nextTrial(runner.nodes().budget().maxIds()));
       // The official test has less load, so only a duplicate counts.
       if (BusyMachine.hasWrongData(next.run())) {
         return Optional.of(next);

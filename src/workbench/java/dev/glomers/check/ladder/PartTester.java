@@ -39,7 +39,7 @@ public interface PartTester {
     try (Progress progress = Progress.start("looking for programs")) {
       progress.show("sending a request of each challenge");
       return WorkloadDetector.reactionsOf(
-          adjustment -> SmokeTest.runnerOf(nodes, parts.get(0), adjustment), parts);
+          adjustment -> nodes.runner(parts.get(0), adjustment), parts);
     }
   }
 }

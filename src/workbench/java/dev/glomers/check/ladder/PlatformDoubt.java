@@ -29,7 +29,7 @@ public enum PlatformDoubt {
   static PlatformDoubt about(Outcome failure, TrialRunner runner) {
     boolean wouldFloodMachine = StormProbe.endedInStorm(failure.run());
     // A native run would measure the machine as much as the node, so it cannot refute a figure.
-    if (!runner.simulatesRust() || failure.isOnlyOverLimit() || wouldFloodMachine) {
+    if (!runner.nodes().mayDifferNatively() || failure.isOnlyOverLimit() || wouldFloodMachine) {
       return NONE;
     }
     return recursInCalmRuns(failure, runner) ? REFUTABLE : LASTING;

@@ -150,6 +150,7 @@ final class ResultBuilder {
           .ifPresent(caveats::add);
     }
     runner
+        .nodes()
         .preemptionObstacle()
         .ifPresent(reason -> caveats.add("not checked: preemption, because " + reason));
     Optional<String> store = part.config(PartConfig.class).check().store();

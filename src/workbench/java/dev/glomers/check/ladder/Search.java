@@ -2,6 +2,7 @@ package dev.glomers.check.ladder;
 
 import dev.glomers.check.ladder.Trial.Outcome;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.session.nodes.Budget;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,29 +18,6 @@ import java.util.List;
  * the same verdict on every machine. Only the time that a user adds is real time.
  */
 final class Search {
-  /**
-   * The size of the search.
-   *
-   * @param totalCost the {@linkplain #costOf cost} up to which further official seeds fill a check
-   * @param networkWork the number of messages for the trials that vary the network
-   * @param raceWork the number of messages for the trials that look for a race inside a node
-   * @param workPerNode the number of messages that cost as much as starting a node
-   * @param maxIds the number of IDs that the nodes can issue within a few seconds
-   */
-  record Budget(long totalCost, long networkWork, long raceWork, int workPerNode, int maxIds) {
-    /** With this budget, checking a textbook solution takes up to 17 CPU seconds on an EPYC. */
-    static final Budget OF_BEANS = new Budget(2_250_000, 30_000, 0, 20, 200_000);
-
-    /** A module needs many times as long for a message. */
-    static final Budget OF_MODULES = new Budget(105_000, 22_000, 12_000, 60, 30_000);
-
-    /**
-     * The {@link Ladder} limits the official runs of real processes. Each later round lasts half a
-     * minute, so the user has to ask for those.
-     */
-    static final Budget OF_PROCESSES = new Budget(Integer.MAX_VALUE, 0, 0, 0, 150_000);
-  }
-
   /** Writing and parsing this many bytes takes about as long as delivering a message. */
   private static final int BYTES_PER_MESSAGE = 400;
 

@@ -1,16 +1,13 @@
 package dev.glomers.check.ladder;
 
-import dev.glomers.guest.process.StderrFilter;
 import dev.glomers.history.Anomaly;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.TestPool;
 import dev.glomers.session.TestPool.Repeatable;
-import dev.glomers.session.TestRunner;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
@@ -59,13 +56,13 @@ final class SmokeTest {
     Ladder ladder = new Ladder(part);
     try {
       Run quick =
-          runnerOf(nodes, part, each -> ShortRun.shorten(each).limitingMainPhase(MAIN_PHASE))
+          nodes
+              .runner(part, each -> ShortRun.shorten(each).limitingMainPhase(MAIN_PHASE))
               .run(testOf(ladder), /* seed= */ 1, listener);
       Trial tiny = ladder.tiny();
       return breaksRule(quick)
           && breaksRule(
-              runnerOf(nodes, part, UnaryOperator.identity())
-                  .run(tiny.test(), tiny.seed(), listener));
+              nodes.runner(part, UnaryOperator.identity()).run(tiny.test(), tiny.seed(), listener));
     } catch (UserError noVerdict) {
       return true;
     }
@@ -73,19 +70,5 @@ final class SmokeTest {
 
   private static boolean breaksRule(Run run) {
     return !run.without(Anomaly::isWeakness).valid();
-  }
-
-  /** Returns a runner of short tests, for simulated nodes or real processes. */
-  static TestRunner runnerOf(
-      NodesUnderTest nodes, Part part, UnaryOperator<Simulation> adjustment) {
-    if (nodes instanceof NodesUnderTest.Simulated simulated) {
-      // A storm must end the test before the simulator gives up, and real processes take over.
-      return (test, seed, trace) ->
-          adjustment
-              .apply(simulated.simulation(part, test))
-              .limitingEventsPerSecond(TrialRunner.STORM_LIMIT_FOR_MODULES)
-              .run(seed, trace);
-    }
-    return ((NodesUnderTest.Real) nodes).runner(adjustment, StderrFilter.NONE);
   }
 }

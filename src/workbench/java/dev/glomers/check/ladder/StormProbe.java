@@ -7,6 +7,7 @@ import dev.glomers.history.Evidence;
 import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.session.nodes.Budget;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Packet;
@@ -204,8 +205,8 @@ final class StormProbe {
   /** Probes the nodes of a simulation that has ended in a storm. */
   static StormProbe run(Simulation stormy, boolean runsBeans, long seed) {
     // The simulator's limit counts a bean's timers too, so the BeanGuard limits a bean's messages.
-    // If beans exceed even STORM_LIMIT_FOR_BEANS, the probe ends early and may find nothing.
-    int limit = runsBeans ? TrialRunner.STORM_LIMIT_FOR_BEANS : MAX_MESSAGES_PER_SECOND;
+    // If beans exceed even their storm limit, the probe ends early and may find nothing.
+    int limit = runsBeans ? Budget.OF_BEANS.stormLimit() : MAX_MESSAGES_PER_SECOND;
     return new StormProbe(stormy.limitingEventsPerSecond(limit), seed, SHORT_SECONDS);
   }
 

@@ -15,7 +15,6 @@ import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.nodes.Interference;
 import dev.glomers.session.nodes.NodesUnderTest;
-import dev.glomers.session.nodes.SimulatedBeans;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -23,7 +22,6 @@ import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
-import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
@@ -59,12 +57,6 @@ final class TrialRunner implements AutoCloseable {
 
   /** Flooding 25 nodes in part 3d needs a third of this. Real processes can take over. */
   private static final int STORM_LIMIT_FOR_SMALL_TESTS = 15_000;
-
-  /** This is just below the simulator's own limit for a module, which names no line. */
-  static final int STORM_LIMIT_FOR_MODULES = 90_000;
-
-  /** Sending each value over all links between 25 nodes needs a third of this. */
-  static final int STORM_LIMIT_FOR_BEANS = 200_000;
 
   private final TestSpec spec;
   private final Part part;
@@ -102,6 +94,10 @@ final class TrialRunner implements AutoCloseable {
     scope = CleanupScope.open();
   }
 
+  NodesUnderTest nodes() {
+    return nodes;
+  }
+
   Ladder ladder() {
     return ladder;
   }
@@ -125,29 +121,8 @@ final class TrialRunner implements AutoCloseable {
     return nodes instanceof NodesUnderTest.Simulated;
   }
 
-  /** Returns whether the nodes are Rust, which can behave differently as WebAssembly. */
-  boolean simulatesRust() {
-    UserProgram program = spec.program();
-    return isSimulated() && program != null && program.kind() == UserProgram.Kind.CARGO;
-  }
-
   boolean runsBeans() {
     return spec.program() == null;
-  }
-
-  boolean simulatesBeans() {
-    return nodes instanceof SimulatedBeans;
-  }
-
-  Search.Budget searchBudget() {
-    if (!isSimulated()) {
-      return Search.Budget.OF_PROCESSES;
-    }
-    return runsBeans() ? Search.Budget.OF_BEANS : Search.Budget.OF_MODULES;
-  }
-
-  Optional<String> preemptionObstacle() {
-    return nodes.preemptionObstacle();
   }
 
   /** Returns the simulation of a test. The nodes must be simulated. */
@@ -354,23 +329,18 @@ final class TrialRunner implements AutoCloseable {
         .orElse(run);
   }
 
-  /** Real processes can take over only if there is source code to build them from. */
+  /** A node that polls is slow to simulate, so real processes take over if they can. */
   private Trace newPollingGuard() {
-    UserProgram program = spec.program();
-    return program != null && program.isSource() ? new PollingGuard() : Trace.NONE;
+    return nodes.canBeBuiltNatively() ? new PollingGuard() : Trace.NONE;
   }
 
-  /** Real processes can take over a small test of a module at little cost. */
+  /** Real processes can take over a small test at little cost. */
   private int stormLimit(Trial trial) {
-    UserProgram program = spec.program();
-    if (program == null) {
-      return STORM_LIMIT_FOR_BEANS;
-    }
     boolean isCheap =
-        program.isSource()
+        nodes.canBeBuiltNatively()
             && ladder.small().contains(trial)
             && !ladder.conditions().firstRound().contains(trial);
-    return isCheap ? STORM_LIMIT_FOR_SMALL_TESTS : STORM_LIMIT_FOR_MODULES;
+    return isCheap ? STORM_LIMIT_FOR_SMALL_TESTS : nodes.budget().stormLimit();
   }
 
   /** A real run cannot be repeated, so all that a report may need is recorded at once. */
@@ -449,12 +419,11 @@ final class TrialRunner implements AutoCloseable {
    */
   void requireStartedProgram(Outcome outcome) throws IOException {
     Run run = outcome.run();
-    if (nodes instanceof NodesUnderTest.Real processes
-        && run.operations() == 0
+    if (run.operations() == 0
         && !run.valid()
         && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
         && exited.exitStatus() != 0
-        && processes.exitsWithoutInput()) {
+        && nodes.exitsWithoutInput()) {
       String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
       throw new BuildFailure(
           "the program cannot start, whatever it receives. %s. %s"

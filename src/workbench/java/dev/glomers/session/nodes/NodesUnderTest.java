@@ -28,6 +28,26 @@ public interface NodesUnderTest extends AutoCloseable {
   /** Returns the hash of the compiler's output, or empty if Glomers has not compiled the nodes. */
   Optional<String> buildHash();
 
+  /** Returns a runner for short tests of a part, which adjusts the simulation of each test. */
+  TestRunner runner(Part part, UnaryOperator<Simulation> adjustment);
+
+  Budget budget();
+
+  /** Starts one node, sends it nothing, and returns whether it soon exits by itself. */
+  default boolean exitsWithoutInput() throws IOException {
+    return false;
+  }
+
+  /** Returns whether real processes can be built to take over from these nodes. */
+  default boolean canBeBuiltNatively() {
+    return false;
+  }
+
+  /** Returns whether a native build may compute other values than these nodes do. */
+  default boolean mayDifferNatively() {
+    return false;
+  }
+
   /** Selects the names of the environment variables that the nodes may ask for. */
   default Predicate<String> relevantVariables() {
     return name -> true;
@@ -51,13 +71,35 @@ public interface NodesUnderTest extends AutoCloseable {
     /** Returns a runner of these nodes that adjusts the simulation of each test. */
     TestRunner runner(UnaryOperator<Simulation> adjustment, StderrFilter stderr);
 
-    /** Starts one node, sends it nothing, and returns whether it soon exits by itself. */
-    boolean exitsWithoutInput() throws IOException;
+    @Override
+    default TestRunner runner(Part part, UnaryOperator<Simulation> adjustment) {
+      return runner(adjustment, StderrFilter.NONE);
+    }
+
+    @Override
+    default Budget budget() {
+      return Budget.OF_PROCESSES;
+    }
   }
 
   /** Nodes that run in the simulator, where the same build and seed always give the same run. */
   interface Simulated extends NodesUnderTest {
     Simulation simulation(Part part, OfficialTest test);
+
+    /** A storm must end a test before the simulator gives up, and real processes take over. */
+    @Override
+    default TestRunner runner(Part part, UnaryOperator<Simulation> adjustment) {
+      return (test, seed, trace) ->
+          adjustment
+              .apply(simulation(part, test))
+              .limitingEventsPerSecond(budget().stormLimit())
+              .run(seed, trace);
+    }
+
+    @Override
+    default Budget budget() {
+      return Budget.OF_BEANS;
+    }
 
     /** Estimates the Java heap that one run of a test needs. */
     default MemoryEstimate memory(Part part, OfficialTest test) {

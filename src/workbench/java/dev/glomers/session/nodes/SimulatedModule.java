@@ -132,6 +132,22 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
   }
 
   @Override
+  public Budget budget() {
+    return Budget.OF_MODULES;
+  }
+
+  @Override
+  public boolean canBeBuiltNatively() {
+    return program.isSource();
+  }
+
+  /** The {@code usize} of Rust has only 32 bits in WebAssembly. */
+  @Override
+  public boolean mayDifferNatively() {
+    return program.kind() == UserProgram.Kind.CARGO;
+  }
+
+  @Override
   public boolean canBePreempted() {
     return module.preemptionObstacle().isEmpty();
   }
