@@ -39,18 +39,14 @@ class GuessTest {
   private Guess open() throws IOException {
     List<Part> course =
         Course.lessons().stream().map(lesson -> Parts.find().get(lesson.number())).toList();
-    Probes.Runner runner =
+    Prober prober =
         (program, parts) -> {
           String text = Files.readString(program.path());
           return new Reactions(
               parts.stream().filter(part -> text.contains("answers:" + part)).toList(), List.of());
         };
     return new Guess(
-        root,
-        course,
-        new Probes(course, runner, notice -> {}),
-        (directory, script) -> DryRun.Result.SAFE,
-        notice -> {});
+        root, course, course, prober, (directory, script) -> DryRun.Result.SAFE, notice -> {});
   }
 
   private String describe(UserProgram program) {

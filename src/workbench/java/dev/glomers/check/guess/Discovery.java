@@ -27,22 +27,22 @@ final class Discovery {
   private final ProjectFile usersKeys;
   private final ProgramSearch search;
   private final List<UserProgram> nodes;
-  private final Probes prober;
+  private final Probes probes;
   private final DryRun.Runner dryRunner;
   private final ProgramNames names;
-  private final Map<UserProgram, Probe> probes = new HashMap<>();
+  private final Map<UserProgram, Probe> results = new HashMap<>();
   private final Map<UserProgram, DryRun.Result> dryRuns = new HashMap<>();
 
   Discovery(
       ProjectFile usersKeys,
       ProgramSearch search,
       List<UserProgram> nodes,
-      Probes prober,
+      Probes probes,
       DryRun.Runner dryRunner) {
     this.usersKeys = usersKeys;
     this.search = search;
     this.nodes = new ArrayList<>(nodes);
-    this.prober = prober;
+    this.probes = probes;
     this.dryRunner = dryRunner;
     names = new ProgramNames(usersKeys.root());
   }
@@ -86,8 +86,8 @@ final class Discovery {
 
   /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
   void verify(UserProgram node, String challenge) throws IOException {
-    if (!probes.containsKey(node)
-        && prober.run(node, List.of(challenge)).orElse(Probe.NOTHING).equals(Probe.NOTHING)) {
+    if (!results.containsKey(node)
+        && probes.run(node, List.of(challenge)).orElse(Probe.NOTHING).equals(Probe.NOTHING)) {
       probe(node::equals);
     }
     if (answersOnlyOthers(node, challenge)) {
@@ -97,16 +97,16 @@ final class Discovery {
 
   /** Tries the selected nodes with the requests of all challenges, unless that has been done. */
   void probe(Predicate<UserProgram> isSelected) throws IOException {
-    for (UserProgram node : select(isSelected.and(each -> !probes.containsKey(each)))) {
+    for (UserProgram node : select(isSelected.and(each -> !results.containsKey(each)))) {
       Optional<Probe> result =
           dryRunIfScript(node).isSafe()
-              ? prober.run(node, Course.challenges())
+              ? probes.run(node, Course.challenges())
               : Optional.of(Probe.NOTHING);
       Probe probe = result.orElse(Probe.NOTHING);
       // A node that answers nothing, as after a typo, shows its challenges only in its source.
       Set<String> mentioned = search.challengesMentionedBy(node);
       boolean usesSource = probe.answered().isEmpty() && !mentioned.isEmpty();
-      probes.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
+      results.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
       // A quiet script that nothing imports may be a node that has lost its call of main().
       if ((result.isEmpty() && search.isImportedByAnotherScript(node)) || isLeftover(node)) {
         markAsTool(node);
@@ -203,7 +203,7 @@ final class Discovery {
   }
 
   private Probe probeOf(UserProgram node) {
-    return probes.getOrDefault(node, Probe.NOTHING);
+    return results.getOrDefault(node, Probe.NOTHING);
   }
 
   private boolean answers(UserProgram node, String challenge) {
@@ -255,7 +255,7 @@ final class Discovery {
   }
 
   private boolean maySolve(UserProgram node, String challenge) {
-    boolean isProbed = probes.containsKey(node);
+    boolean isProbed = results.containsKey(node);
     if (isProbed && probeOf(node).answered().isEmpty() && !search.readsStdin(node)) {
       return false;
     } else if (isNamed(node) || names.namesOtherWorkload(node)) {

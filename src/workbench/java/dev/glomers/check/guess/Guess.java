@@ -51,19 +51,21 @@ public final class Guess {
   /**
    * Reads a project, and guesses the programs of its open parts.
    *
+   * @param course the parts whose requests a probe sends
    * @param askedParts the parts that the user has asked about
    * @throws UserError if the project's file is invalid, or if the directory has no node at all
    */
   public Guess(
       Path root,
+      List<Part> course,
       List<Part> askedParts,
-      Probes probes,
+      Prober prober,
       DryRun.Runner dryRunner,
       Consumer<String> notices)
       throws IOException {
     this.askedParts = askedParts;
-    this.probes = probes;
     this.notices = notices;
+    probes = new Probes(course, prober, notices);
     found = ProjectFile.read(root);
     isFileOfUser = GuessFile.isUsers(found);
     usersKeys = GuessFile.withoutGuesses(found);
@@ -229,14 +231,14 @@ public final class Guess {
     }
     boolean isSolved = result.verdict().allowsProgress();
     Map<ProgramSettings, PartResult> results = new LinkedHashMap<>(Map.of(tested, result));
-    for (Candidate rival : candidatesFor(part, isSolved).stream().skip(1).toList()) {
+    for (Candidate rival : rivalsOf(part, isSolved)) {
       PartResult ofRival = tests.run(rival);
       if (!Rivalry.agree(ofRival, result)) {
         // The rival may turn out to be no node, or the node of another challenge.
         discovery.probe(rival.program()::starts);
         updateKeys();
       }
-      if (candidatesFor(part, isSolved).stream()
+      if (rivalsOf(part, isSolved).stream()
           .anyMatch(each -> each.program().equals(rival.program()))) {
         results.put(rival.program(), ofRival);
       }
@@ -246,6 +248,10 @@ public final class Guess {
     }
     return Rivalry.among(
         part, results, each -> lineThatSelects(Course.numberOf(part), nodeOf(each).orElseThrow()));
+  }
+
+  private List<Candidate> rivalsOf(Part part, boolean isSolved) {
+    return candidatesFor(part, isSolved).stream().skip(1).toList();
   }
 
   private void probeIfGuessed(Part part) throws IOException {
@@ -329,6 +335,29 @@ public final class Guess {
           "found programs for %s, and recorded them in %s, which you may edit"
               .formatted(parts, ProjectFile.NAME));
     }
+  }
+
+  /**
+   * Records a program of the command line if the project has no other, and returns whether the file
+   * changed. A program that was only named earlier does not count, so that the next replaces it.
+   */
+  public static boolean saveIfOnlyProgram(Path directory, UserProgram program) throws IOException {
+    ProjectFile file = ProjectFile.read(directory);
+    boolean hasOwnFile =
+        ProjectFile.existsIn(ProjectFile.findRoot(directory))
+            && GuessFile.namedProgramOf(file).isEmpty();
+    return !hasOwnFile
+        && ProgramSearch.run(directory).nodes().isEmpty()
+        && GuessFile.save(GuessFile.withoutGuesses(file).with(file.toLines("", program)));
+  }
+
+  /** Returns whether a check has written a text, and the user has not edited it. */
+  public static boolean isSaved(String text) {
+    return GuessFile.isGenerated(text);
+  }
+
+  public List<UserProgram> probedNodes() {
+    return probes.probedNodes();
   }
 
   /** Lists the programs that no part uses, each as the line that selects it for an open part. */

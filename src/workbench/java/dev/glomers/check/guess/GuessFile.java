@@ -5,14 +5,13 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.text.Sha256;
 import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
  * A {@link ProjectFile} that holds nothing but guesses, so that a check may replace it. Its first
  * line has a checksum of the others. Any edit therefore turns it into the user's file.
  */
-public final class GuessFile {
+final class GuessFile {
   private static final String HEADER =
       """
       # Tells glomers check which program solves which part. You may edit this file.
@@ -23,7 +22,7 @@ public final class GuessFile {
   private GuessFile() {}
 
   /** Returns whether a text is that of a file of guesses. */
-  public static boolean isGenerated(String text) {
+  static boolean isGenerated(String text) {
     String unixText = text.replace("\r\n", "\n");
     return unixText.equals(withChecksum(unixText.substring(unixText.indexOf('\n') + 1)));
   }
@@ -46,20 +45,6 @@ public final class GuessFile {
   /** Returns the program that a command line has named. No other guess lacks a part's number. */
   static Optional<UserProgram> namedProgramOf(ProjectFile file) {
     return isUsers(file) ? Optional.empty() : file.programOfAllParts();
-  }
-
-  /**
-   * Records a program of the command line if the project has no other, and returns whether the file
-   * changed. A program that was only named earlier does not count, so that the next replaces it.
-   */
-  public static boolean recordIfOnlyProgram(Path directory, UserProgram program)
-      throws IOException {
-    ProjectFile file = ProjectFile.read(directory);
-    boolean hasOwnFile =
-        ProjectFile.existsIn(ProjectFile.findRoot(directory)) && namedProgramOf(file).isEmpty();
-    return !hasOwnFile
-        && ProgramSearch.run(directory).nodes().isEmpty()
-        && save(withoutGuesses(file).with(file.toLines("", program)));
   }
 
   /** Writes guesses unless the file on disk is the user's. Returns whether that file changed. */

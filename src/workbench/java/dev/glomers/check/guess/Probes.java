@@ -16,26 +16,21 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Probes the nodes of one check. A probe is a short run that shows which requests a node knows. */
-public final class Probes {
-  /** Builds a program, and sends it the requests of some parts. */
-  public interface Runner {
-    Reactions probe(UserProgram program, List<Part> parts) throws IOException;
-  }
-
+final class Probes {
   /** The challenges that a program has answered, and the others that it attempts in vain. */
   record Probe(Set<String> answered, Set<String> broken) {
     static final Probe NOTHING = new Probe(Set.of(), Set.of());
   }
 
   private final List<Part> course;
-  private final Runner runner;
+  private final Prober prober;
   private final Consumer<String> notices;
   private final Set<UserProgram> probedNodes = new LinkedHashSet<>();
   private final Set<UserProgram> brokenNodes = new LinkedHashSet<>();
 
-  public Probes(List<Part> course, Runner runner, Consumer<String> notices) {
+  Probes(List<Part> course, Prober prober, Consumer<String> notices) {
     this.course = course;
-    this.runner = runner;
+    this.prober = prober;
     this.notices = notices;
   }
 
@@ -48,7 +43,7 @@ public final class Probes {
     parts.removeIf(part -> !challenges.contains(Course.challengeOf(part)));
     probedNodes.add(program);
     try {
-      Reactions reactions = runner.probe(program, parts);
+      Reactions reactions = prober.probe(program, parts);
       return Optional.of(
           new Probe(challengesOf(reactions.answered()), challengesOf(reactions.broken())));
     } catch (EOFException endedBeforeInit) {
@@ -65,7 +60,7 @@ public final class Probes {
     return parts.stream().map(Course::challengeOf).collect(Collectors.toSet());
   }
 
-  public List<UserProgram> probedNodes() {
+  List<UserProgram> probedNodes() {
     return List.copyOf(probedNodes);
   }
 

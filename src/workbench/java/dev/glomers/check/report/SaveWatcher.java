@@ -1,6 +1,6 @@
 package dev.glomers.check.report;
 
-import dev.glomers.check.guess.GuessFile;
+import dev.glomers.check.guess.Guess;
 import dev.glomers.session.beans.Fingerprint;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
@@ -117,7 +117,7 @@ public final class SaveWatcher implements ProjectChanges {
   /** Returns empty for a file that is missing or empty, or that a check writes. */
   private Optional<String> hashOf(Path file) {
     String text = sources.stamps().containsKey(file) ? FileSnapshot.readStart(file) : "";
-    return text.isEmpty() || text.contains(BANNER) || GuessFile.isGenerated(text)
+    return text.isEmpty() || text.contains(BANNER) || Guess.isSaved(text)
         ? Optional.empty()
         : Optional.of(sources.hashOf(file));
   }

@@ -3,7 +3,6 @@ package dev.glomers.check.selection;
 import dev.glomers.check.guess.Candidate;
 import dev.glomers.check.guess.DryRun;
 import dev.glomers.check.guess.Guess;
-import dev.glomers.check.guess.Probes;
 import dev.glomers.check.guess.Rivalry;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.check.ladder.PartResult.NoProgram;
@@ -112,9 +111,15 @@ public final class Check {
     try (BuildPipeline pipeline = new BuildPipeline(builder, tester, listener)) {
       if (request.usesProject() && !runsBeanOfClone(request.parts().get(0), directory)) {
         Path root = ProjectFile.findRoot(directory);
-        Probes probes = new Probes(request.course(), pipeline::probe, listener::notice);
-        Guess guess = new Guess(root, request.parts(), probes, dryRunner, listener::notice);
-        Assignment project = new ProjectAssignment(root, request.spec(), guess, probes);
+        Guess guess =
+            new Guess(
+                root,
+                request.course(),
+                request.parts(),
+                pipeline::probe,
+                dryRunner,
+                listener::notice);
+        Assignment project = new ProjectAssignment(root, request.spec(), guess);
         CheckResult result =
             new Check(request, root, pipeline, project, guess, tester, listener)
                 .checkParts(request.parts());

@@ -1,6 +1,6 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.GuessFile;
+import dev.glomers.check.guess.Guess;
 import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.beans.BeanProject;
@@ -60,8 +60,7 @@ final class NamedProgram {
   private static void recordIfOnlyProgram(
       UserProgram program, Path directory, Consumer<String> notices) {
     try {
-      if (BeanProject.find(directory).isEmpty()
-          && GuessFile.recordIfOnlyProgram(directory, program)) {
+      if (BeanProject.find(directory).isEmpty() && Guess.saveIfOnlyProgram(directory, program)) {
         notices.accept(
             "recorded %s in %s, so you need not name it again"
                 .formatted(program.name(), ProjectFile.NAME));

@@ -1,7 +1,6 @@
 package dev.glomers.check.selection;
 
 import dev.glomers.check.guess.Guess;
-import dev.glomers.check.guess.Probes;
 import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
@@ -23,8 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The programs that a project's {@code glomers.properties} names, or that have been guessed. */
-record ProjectAssignment(Path root, TestSpec spec, Guess guess, Probes probes)
-    implements Assignment {
+record ProjectAssignment(Path root, TestSpec spec, Guess guess) implements Assignment {
   @Override
   public Optional<ProgramSettings> programOf(Part part) {
     return guess.programOf(part);
@@ -34,8 +32,8 @@ record ProjectAssignment(Path root, TestSpec spec, Guess guess, Probes probes)
   @Override
   public List<String> describeCandidates(Part openPart) {
     List<String> lines = new ArrayList<>(guess.describeUnusedPrograms(openPart));
-    if (probes.probedNodes().size() == 1) {
-      TestSpec ofNode = spec.but().program(probes.probedNodes().get(0)).build();
+    if (guess.probedNodes().size() == 1) {
+      TestSpec ofNode = spec.but().program(guess.probedNodes().get(0)).build();
       String command = ReplayCommand.formatCheck(ofNode, Course.numberOf(openPart));
       lines.add("If your program should answer this part's requests, see why it does not:");
       lines.addAll(CommandLayout.wrap("  ", command, Layout.current()));
