@@ -348,7 +348,9 @@ public final class Guess {
             && GuessFile.namedProgramOf(file).isEmpty();
     return !hasOwnFile
         && ProgramSearch.run(directory).nodes().isEmpty()
-        && GuessFile.save(GuessFile.withoutGuesses(file).with(file.toLines("", program)));
+        && GuessFile.save(
+            GuessFile.withoutGuesses(file)
+                .with(ProgramSettings.of(directory, program).toLines("")));
   }
 
   /** Returns whether a check has written a text, and the user has not edited it. */

@@ -5,12 +5,9 @@ import dev.glomers.session.nodes.MisnamedProgram;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProgramSettings.Setting;
 import dev.glomers.session.project.ProjectFile;
-import dev.glomers.spec.UserProgram;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Corrects a program where the user has named it: in the project's file or on the command line. */
@@ -45,22 +42,10 @@ final class SettingsCorrection {
         "%s. In %s, replace your setting of %s with:"
             .formatted(error.problem(), ProjectFile.NAME, replaced),
         List.of(),
-        linesOf(error.corrected(), wrong.root(), prefix));
+        ProgramSettings.of(wrong.root(), error.corrected()).toLines(prefix));
   }
 
   private static String prefixOf(String key) {
     return key.substring(0, key.lastIndexOf('.') + 1);
-  }
-
-  private static List<String> linesOf(UserProgram program, Path root, String prefix) {
-    Map<String, Setting> settings = ProgramSettings.of(root, program).settings();
-    List<String> lines = new ArrayList<>();
-    for (String name : NAMES) {
-      Setting setting = settings.get(name);
-      if (setting != null) {
-        lines.add(prefix + name + "=" + setting.value().replace("\\", "\\\\"));
-      }
-    }
-    return lines;
   }
 }

@@ -146,6 +146,17 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     return "Correct the path, which is relative to that file.";
   }
 
+  /** Returns the lines of a {@link ProjectFile}, with a prefix such as "3b." before each key. */
+  public List<String> toLines(String prefix) {
+    return settings.entrySet().stream()
+        .map(entry -> toLine(prefix + entry.getKey(), entry.getValue().value()))
+        .toList();
+  }
+
+  static String toLine(String key, String value) {
+    return key + "=" + value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
+  }
+
   /** Returns the values without their keys, as a text that differs between programs. */
   public String describeValues() {
     Map<String, String> values = new TreeMap<>();

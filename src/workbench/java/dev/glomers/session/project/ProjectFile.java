@@ -232,32 +232,22 @@ public final class ProjectFile {
   /** Returns the lines that assign programs to parts that have no keys. */
   public List<String> toLines(Map<String, UserProgram> programsByPartNumber) {
     List<String> lines = new ArrayList<>();
-    programsByPartNumber.forEach((part, program) -> lines.addAll(toLines(part + ".", program)));
+    programsByPartNumber.forEach(
+        (part, program) -> lines.addAll(ProgramSettings.of(root, program).toLines(part + ".")));
     return lines;
-  }
-
-  /** Returns the lines that name a program, with a prefix such as "3b." before each key. */
-  public List<String> toLines(String prefix, UserProgram program) {
-    return ProgramSettings.of(root, program).settings().entrySet().stream()
-        .map(entry -> prefix + entry.getKey() + "=" + escape(entry.getValue().value()))
-        .toList();
   }
 
   /** Returns the one line that, at the end of this file, assigns a program to a part. */
   public String toOverridingLine(String partNumber, UserProgram program) {
     ProgramSettings wanted = ProgramSettings.of(root, program);
-    for (String line : toLines(partNumber + ".", program)) {
+    for (String line : wanted.toLines(partNumber + ".")) {
       if (with(List.of(line)).settingsOf(partNumber).filter(wanted::selectsSameAs).isPresent()) {
         return line;
       }
     }
     List<String> options = new ArrayList<>();
     wanted.settings().forEach((name, each) -> options.addAll(List.of("--" + name, each.value())));
-    return partNumber + ".program=" + escape(ShellWords.join(options));
-  }
-
-  private static String escape(String value) {
-    return value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
+    return ProgramSettings.toLine(partNumber + ".program", ShellWords.join(options));
   }
 
   /** Returns a copy with further lines. The file on disk is unchanged. */
