@@ -87,7 +87,6 @@ class WorkloadOperationsTest {
       String add = workload instanceof SetWorkload ? "add " : "broadcast ";
       assertThat(describeAll(probes)).containsExactly(add + nextElement, add + (nextElement + 1));
       assertThat(workload.hasFinalOperations()).isTrue();
-      assertThat(workload.isProbe(probes.get(0))).isFalse();
     }
   }
 

@@ -2,11 +2,12 @@ package dev.glomers.session;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.workload.catalog.Workloads;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -27,28 +28,6 @@ final class RefusalProbe {
   /** A client waits this long for a reply. */
   private static final int FULL_WAIT_SECONDS = 5;
 
-  /** A request's type, and its other fields as JSON, each after a comma. */
-  private record Request(String type, String fields) {
-    /** The type keeps its length, so that a long quotation of either request is cut alike. */
-    Request toControl() {
-      return new Request("z".repeat(type.length()), fields);
-    }
-
-    String toJson() {
-      return "{\"type\":\"" + type + "\"" + fields + "}";
-    }
-  }
-
-  /** For the workload of each challenge, a request that no other challenge has. */
-  private static final Map<String, Request> REQUESTS =
-      Map.of(
-          "echo", new Request("echo", ",\"echo\":\"Please echo 1\""),
-          "unique-ids", new Request("generate", ""),
-          "broadcast", new Request("topology", ",\"topology\":{\"n0\":[]}"),
-          "g-counter", new Request("add", ",\"delta\":1"),
-          "kafka", new Request("send", ",\"key\":\"1\",\"msg\":1"),
-          "txn-rw-register", new Request("txn", ",\"txn\":[[\"w\",1,1],[\"r\",1,null]]"));
-
   private final TestRunner.Factory program;
   private final OfficialTest test;
   private final Trace listener;
@@ -65,21 +44,25 @@ final class RefusalProbe {
    * nothing, and only the workloads of the challenges can be refused.
    */
   boolean isRefused() throws IOException {
-    Request request = REQUESTS.get(test.workload());
-    if (request == null) {
+    String request = Workloads.of(test).sampleRequest();
+    if (request.isEmpty()) {
       return false;
     }
+    String type =
+        Json.fieldsOf(request).map(fields -> fields.get("type")).orElseThrow().as(String.class);
     Reaction reaction = send(request, SHORT_WAIT_SECONDS);
-    if (!reaction.hasStarted() || reaction.acknowledges(request.type())) {
+    if (!reaction.hasStarted() || reaction.acknowledges(type)) {
       return false;
     }
     // The protocol's own refusal needs no control. A starter's unsolved handlers reply with it.
     if (reaction.saysNotSupported()) {
       return true;
     }
-    Request control = request.toControl();
+    // The type keeps its length, so that a long quotation of either request is cut alike.
+    String controlType = "z".repeat(type.length());
+    String control = request.replaceFirst(type, controlType);
     Reaction refusal = send(control, SHORT_WAIT_SECONDS);
-    Pattern types = Pattern.compile(request.type() + "|" + control.type());
+    Pattern types = Pattern.compile(type + "|" + controlType);
     Set<String> caused = reaction.activityWords();
     caused.removeIf(types.asPredicate().or(refusal.activityWords()::contains));
     if (!caused.isEmpty()) {
@@ -97,7 +80,7 @@ final class RefusalProbe {
   }
 
   /** Starts new nodes, and sends the first node a single request. */
-  private Reaction send(Request request, int waitSeconds) throws IOException {
+  private Reaction send(String request, int waitSeconds) throws IOException {
     OfficialTest idleTest =
         OfficialTest.of("echo")
             .nodeCount(test.nodeCount())
@@ -115,10 +98,10 @@ final class RefusalProbe {
 
   /** Sends a request as soon as the nodes have started. */
   private static final class Sender implements Trace {
-    private final Request request;
+    private final String request;
     private Consumer<Intervention> run = unused -> {};
 
-    Sender(Request request) {
+    Sender(String request) {
       this.request = request;
     }
 
@@ -129,7 +112,7 @@ final class RefusalProbe {
     @Override
     public void phase(long timeNanos, String name) {
       if (name.equals(MAIN_PHASE)) {
-        run.accept(new Intervention(timeNanos, "ask", List.of("n0", request.toJson())));
+        run.accept(new Intervention(timeNanos, "ask", List.of("n0", request)));
       }
     }
   }

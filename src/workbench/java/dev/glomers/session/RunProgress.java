@@ -6,7 +6,8 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Heal;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import java.util.Set;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class RunProgress implements Trace {
   /** The time that is planned for the final operations, whose duration depends on the nodes. */
   private static final long FINAL_SECONDS = 2;
-
-  /** The workloads that need no recovery unless the nodes exchange messages. */
-  private static final Set<String> WORKLOADS_WITHOUT_SHARED_STATE = Set.of("echo", "unique-ids");
 
   private final OfficialTest test;
 
@@ -48,7 +46,7 @@ public final class RunProgress implements Trace {
     this.test = test;
     this.nanoTime = nanoTime;
     phase = new Phase("starting nodes", 0, 0, nowNanos());
-    expectsRecovery = !WORKLOADS_WITHOUT_SHARED_STATE.contains(test.workload());
+    expectsRecovery = !Workloads.of(test).has(Trait.NO_SHARED_STATE);
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.glomers.session;
 
-import static java.util.Map.entry;
-
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -13,6 +11,9 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.text.Notice;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.WorkloadType;
+import dev.glomers.workload.catalog.Workloads;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,11 +21,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Detects which workloads a program implements. It probes the program with a short test of each
@@ -35,29 +34,8 @@ public final class WorkloadDetector {
   private static final int PROBE_RATE = 20;
   private static final long PROBE_SEED = 1;
 
-  /** The workloads that get a longer probe, because their nodes may first elect a leader. */
-  private static final Set<String> CONSENSUS_WORKLOADS = Set.of("lin-kv", "txn-list-append");
-
-  private static final int CONSENSUS_PROBE_SECONDS = 15;
-
-  /**
-   * For each workload, the patterns that identify a program that implements it. Each pattern must
-   * occur in at least one reply to a client, ignoring spaces. Several workloads share the request
-   * types {@code read}, {@code add} or {@code txn}, so their patterns also match the type of a
-   * value.
-   */
-  private static final Map<String, List<Pattern>> REPLY_PATTERNS =
-      Map.ofEntries(
-          entry("echo", patterns("echo_ok")),
-          entry("unique-ids", patterns("generate_ok")),
-          entry("broadcast", patterns("topology_ok")),
-          entry("g-set", patterns("add_ok", "\"value\":\\[")),
-          entry("g-counter", patterns("add_ok", "\"value\":-?\\d")),
-          entry("pn-counter", patterns("add_ok", "\"value\":-?\\d")),
-          entry("kafka", patterns("send_ok|poll_ok")),
-          entry("lin-kv", patterns("write_ok|cas_ok")),
-          entry("txn-rw-register", patterns("\"r\",\\d+,\\d")),
-          entry("txn-list-append", patterns("\"r\",\\d+,\\[")));
+  /** The nodes of a workload that needs a quorum may first have to elect a leader. */
+  private static final int QUORUM_PROBE_SECONDS = 15;
 
   /**
    * The outcome of probing the program with one workload.
@@ -84,10 +62,6 @@ public final class WorkloadDetector {
   }
 
   private WorkloadDetector() {}
-
-  private static List<Pattern> patterns(String... regexes) {
-    return Stream.of(regexes).map(Pattern::compile).toList();
-  }
 
   /**
    * Probes a program with the workloads of some parts, and keeps the order of the parts.
@@ -177,11 +151,11 @@ public final class WorkloadDetector {
   }
 
   private static OfficialTest shortened(OfficialTest test) {
-    boolean needsConsensus = CONSENSUS_WORKLOADS.contains(test.workload());
+    WorkloadType workload = Workloads.of(test);
     return test.but()
-        .timeLimit(needsConsensus ? CONSENSUS_PROBE_SECONDS : PROBE_SECONDS)
+        .timeLimit(workload.has(Trait.NEEDS_QUORUM) ? QUORUM_PROBE_SECONDS : PROBE_SECONDS)
         // The reply to the topology identifies a broadcast node, and a value could start a storm.
-        .rate(test.workload().equals("broadcast") ? 0 : PROBE_RATE)
+        .rate(workload.has(Trait.TOPOLOGY) ? 0 : PROBE_RATE)
         .nemesis(List.of())
         .with(TestOption.HEAL, "none")
         .build();
@@ -190,7 +164,7 @@ public final class WorkloadDetector {
   private static Probe probe(TestRunner program, OfficialTest test, Trace listener)
       throws IOException {
     List<Pattern> unmatched =
-        new ArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
+        new ArrayList<>(Workloads.of(test).replyPatterns().stream().map(Pattern::compile).toList());
     Trace replyMatcher =
         new Trace() {
           @Override

@@ -133,7 +133,8 @@ public final class Findings {
   /**
    * Sets the latency that is compared with the test's latency limits, such as the time for a
    * broadcast to reach all nodes. If it is empty, the limits apply to the latency of operations,
-   * unless the workload {@linkplain Workload#hasOwnLatency has its own measure}.
+   * unless the workload {@linkplain dev.glomers.workload.catalog.Trait#OWN_LATENCY has its own
+   * measure}.
    */
   public void setLatency(Optional<Latency> workloadLatency) {
     latency = workloadLatency;

@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * A Maelstrom workload: a generator of client operations, together with the checker for their
  * results. One instance serves one run, and draws all random numbers from its {@link
- * WorkloadContext}.
+ * WorkloadContext}. The facts that do not depend on a run are in the workload's {@link
+ * dev.glomers.workload.catalog.WorkloadType}.
  *
  * <p>An operation is a record. Most operations send one request, and the record is that request's
  * body. Every operation except a probe implements {@link JepsenForm}.
@@ -61,6 +62,7 @@ public interface Workload {
   /**
    * Returns a thread's next final operation, or empty if the thread has no more. Final operations
    * run after the faults have ended for the thread's node and the nodes have had time to recover.
+   * An operation that does not implement {@link JepsenForm} counts as a probe even here.
    *
    * @param startedCount the number of final operations that the thread has already started
    */
@@ -92,11 +94,6 @@ public interface Workload {
   /** Adds the probes that provoke a weakness, which a run otherwise shows only by chance. */
   default void provokeWeaknesses() {}
 
-  /** Returns whether a final operation is an extra that Maelstrom's clients do not perform. */
-  default boolean isProbe(Record operation) {
-    return false;
-  }
-
   /**
    * Returns whether a node may answer a final operation or a probe with any error, as the protocol
    * allows for most requests. The client then retries. Every operation is retried after the errors
@@ -104,13 +101,6 @@ public interface Workload {
    */
   default boolean isRetriedAfterAnyError(Record operation) {
     return true;
-  }
-
-  /**
-   * Returns whether Maelstrom's clients retry a final operation too. Otherwise a retry is a probe.
-   */
-  default boolean retriesFinalOperations() {
-    return false;
   }
 
   /**
@@ -129,14 +119,6 @@ public interface Workload {
   }
 
   /**
-   * Returns whether only the checker measures the latency. A run that the checker could not measure
-   * then has no latency, because that of the operations is another quantity.
-   */
-  default boolean hasOwnLatency() {
-    return false;
-  }
-
-  /**
    * Returns whether the workload has final operations. If it has none, Maelstrom ends its run at
    * the time limit without ending the faults.
    */
@@ -151,23 +133,6 @@ public interface Workload {
    */
   default Outcome outcomeOfFailure(Record operation, RpcException failure) {
     return failure.definite() ? Outcome.FAIL : Outcome.INFO;
-  }
-
-  /**
-   * Returns whether Maelstrom keeps a client open after an operation with an unknown outcome.
-   * Otherwise it closes the client when the thread's next operation begins, and a node must not
-   * reply to that client afterwards.
-   */
-  default boolean reusesClients() {
-    return false;
-  }
-
-  /**
-   * Returns whether a correct node must exchange messages with another server before it can reply
-   * to an operation, as linearizability requires.
-   */
-  default boolean needsRoundTrip() {
-    return false;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.glomers.workload.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.JepsenForm;
 import dev.glomers.history.Outcome;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
@@ -126,8 +127,8 @@ class KafkaOperationsTest {
     assertThat(workload.nextProbe(0, 0)).contains(new Poll());
     assertThat(workload.nextProbe(0, 1)).containsInstanceOf(Send.class);
     assertThat(workload.nextProbe(0, 2)).isEmpty();
-    assertThat(workload.isProbe(new ListCommitted(List.of()))).isTrue();
-    assertThat(workload.isProbe(new Poll())).isFalse();
+    assertThat(new ListCommitted(List.of())).isNotInstanceOf(JepsenForm.class);
+    assertThat(new Poll()).isInstanceOf(JepsenForm.class);
   }
 
   @Test

@@ -4,6 +4,8 @@ import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.fault.Fault;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -135,7 +137,7 @@ final class HarderTests {
 
   /** The course asks for retries from its first lossy broadcast on, and not in the parts before. */
   private boolean shouldTolerateLoss() {
-    return !brief.workload().equals("broadcast")
+    return !Workloads.of(brief).has(Trait.LOSS_IS_A_LATER_PART)
         || !official.nemesis().isEmpty()
         || !advisedFaults.isEmpty();
   }

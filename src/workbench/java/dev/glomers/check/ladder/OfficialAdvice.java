@@ -53,7 +53,7 @@ final class OfficialAdvice {
     List<Anomaly> weaknesses = new ArrayList<>();
     Timeouts.toAnomaly(run.figures(), run.history().orElseThrow()).ifPresent(weaknesses::add);
     findSlowSpread(part, run).ifPresent(weaknesses::add);
-    if (part.tests().get(0).workload().equals("broadcast")) {
+    if (SetChecker.REMOTE_READ.isPossibleIn(part.tests().get(0))) {
       findRemoteRead(run, transcript).ifPresent(weaknesses::add);
     }
     Run judged = run;

@@ -153,9 +153,11 @@ final class WasmLimits {
    * such a reason as a refusal, because the module asks the host for nothing.
    */
   static void checkDuplicateIds(String workload, List<Anomaly> anomalies, LanguageLimits language) {
-    if (workload.equals("unique-ids")
-        && language.duplicateIdExcuse().isPresent()
-        && anomalies.stream().anyMatch(UniqueIdsChecker.DUPLICATE::matches)) {
+    // Other workloads have a kind of the same name.
+    if (language.duplicateIdExcuse().isPresent()
+        && anomalies.stream()
+            .flatMap(anomaly -> AnomalyKinds.find(workload, anomaly.kind()).stream())
+            .anyMatch(UniqueIdsChecker.DUPLICATE::equals)) {
       throw new CannotSimulateException(
           "the nodes issued an ID twice, but that may be because "
               + language.duplicateIdExcuse().get());

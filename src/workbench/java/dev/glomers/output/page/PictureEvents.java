@@ -4,6 +4,8 @@ import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.RegisterVersion;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.WorkloadType;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * modules/pictures.js} receives them.
  */
 final class PictureEvents {
-  private static final String REGISTER_WORKLOAD = "txn-rw-register";
-
   /** The types of the replies to clients from which the visualizer reconstructs Kafka's logs. */
   private static final Set<String> LOG_REPLY_TYPES =
       Set.of("send_ok", "poll_ok", "commit_offsets_ok");
@@ -28,19 +28,19 @@ final class PictureEvents {
 
   private final Sender sender;
   private final RegisterWatcher registerWatcher = new RegisterWatcher();
-  private String workload = "";
+  private boolean drawsRegisters;
 
   PictureEvents(Sender sender) {
     this.sender = sender;
   }
 
-  void setWorkload(String workload) {
-    this.workload = workload;
+  void setWorkload(WorkloadType workload) {
+    drawsRegisters = workload.has(Trait.VERSIONED_REGISTERS);
   }
 
   /** Handles the request with which a client begins an operation. */
   void requested(long timeNanos, Packet request, String type) {
-    if (workload.equals(REGISTER_WORKLOAD)
+    if (drawsRegisters
         && type.equals("txn")
         && registerWatcher.watchWrittenKeys(request.message())) {
       // A node may have changed its register while the key was not watched.
@@ -58,11 +58,9 @@ final class PictureEvents {
   /** Sends a reply to a client if it reveals data that the visualizer has no other way to see. */
   void replied(long timeNanos, String operationId, Packet reply, String type) {
     boolean revealsData =
-        switch (workload) {
-          case "kafka" -> LOG_REPLY_TYPES.contains(type);
-          case REGISTER_WORKLOAD -> !registerWatcher.nodes().contains(reply.src());
-          default -> false;
-        };
+        drawsRegisters
+            ? !registerWatcher.nodes().contains(reply.src())
+            : LOG_REPLY_TYPES.contains(type);
     if (revealsData) {
       sender.send("replied", timeNanos, operationId, reply.body());
     }

@@ -12,6 +12,7 @@ import dev.glomers.simulation.network.LibraryLog;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.RegisterVersion;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -127,7 +128,7 @@ final class VisualizerTrace implements Trace {
    */
   void sendSetting(
       Part part, OfficialTest test, long seed, String replayCommand, @Nullable ModuleView module) {
-    pictures.setWorkload(test.workload());
+    pictures.setWorkload(Workloads.of(test));
     Map<String, Object> setting = new LinkedHashMap<>();
     setting.put("part", part.name());
     setting.put("workload", test.workload());

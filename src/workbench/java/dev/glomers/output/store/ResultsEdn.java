@@ -1,13 +1,18 @@
 package dev.glomers.output.store;
 
+import dev.glomers.history.Anomaly;
 import dev.glomers.history.Operation;
 import dev.glomers.history.Outcome;
 import dev.glomers.output.store.Edn.MapBuilder;
+import dev.glomers.output.store.Edn.Sequence;
 import dev.glomers.output.store.MessageCounter.Received;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.workload.catalog.Workloads;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import us.bpsm.edn.Keyword;
@@ -22,6 +27,12 @@ import us.bpsm.edn.Keyword;
  * run.
  */
 final class ResultsEdn {
+  /**
+   * The anomalies that make {@code :availability} or {@code :stats} invalid instead of {@code
+   * :workload}.
+   */
+  private static final Set<String> KINDS_OF_OTHER_SECTIONS = Set.of("availability", "never-ok");
+
   private ResultsEdn() {}
 
   /** Returns the content of the file, for a run that still has its history. */
@@ -33,7 +44,7 @@ final class ResultsEdn {
             .put("stats", stats(operations))
             .put("availability", availability(test, run))
             .put("net", net(run, received))
-            .put("workload", WorkloadSection.of(test.workload(), run, operations))
+            .put("workload", workload(test, run))
             .put("valid?", run.inconclusive() ? Keyword.newKeyword("unknown") : run.valid())
             .build());
   }
@@ -94,6 +105,24 @@ final class ResultsEdn {
         .put("servers", servers.build())
         .put("valid?", true)
         .build();
+  }
+
+  private static Map<Keyword, Object> workload(OfficialTest test, Run run) {
+    List<Keyword> kinds =
+        run.anomalies().stream()
+            .map(Anomaly::kind)
+            .filter(kind -> !KINDS_OF_OTHER_SECTIONS.contains(kind))
+            .distinct()
+            .map(Keyword::newKeyword)
+            .toList();
+    Map<String, Object> results = new LinkedHashMap<>();
+    results.put("anomaly-types", kinds);
+    Workloads.of(test).results().addTo(results, run.history().orElseThrow(), run.figures());
+    MapBuilder section = new MapBuilder().put("valid?", kinds.isEmpty());
+    results.forEach(
+        (key, value) ->
+            section.put(key, value instanceof List<?> list ? new Sequence(list) : value));
+    return section.build();
   }
 
   private static MapBuilder traffic(long sent, long received) {

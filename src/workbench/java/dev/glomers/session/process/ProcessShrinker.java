@@ -18,6 +18,8 @@ import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import dev.glomers.workload.set.SetChecker;
 import java.io.IOException;
@@ -151,7 +153,7 @@ final class ProcessShrinker {
     if (!needsRecovery(AnomalyKinds.named(originalExplanation.headline().kind()))) {
       test.with(TestOption.HEAL, "none");
     }
-    if (original.workload().equals("kafka") || original.workload().startsWith("txn")) {
+    if (Workloads.of(original).has(Trait.KEY_POOL)) {
       test.keyCount(Math.min(2, original.keyCount()));
     }
     int halfTimeLimit = half(original.timeLimit());

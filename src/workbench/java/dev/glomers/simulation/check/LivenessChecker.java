@@ -10,6 +10,8 @@ import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.Workload;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import dev.glomers.workload.evidence.FailedOperation;
 import java.util.Comparator;
@@ -122,7 +124,9 @@ final class LivenessChecker implements Checker {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
       return;
     }
-    boolean mayTimeOut = workload.needsRoundTrip() && SlowNetwork.canCauseTimeouts(test, workload);
+    boolean mayTimeOut =
+        Workloads.of(test).has(Trait.NEEDS_ROUND_TRIP)
+            && SlowNetwork.canCauseTimeouts(test, workload);
     Optional<Operation> avoidable =
         unexpected.stream()
             .filter(failure -> !mayTimeOut || !failure.failedWith(ErrorCode.TIMEOUT))

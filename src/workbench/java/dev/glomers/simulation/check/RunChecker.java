@@ -13,7 +13,8 @@ import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.catalog.AnomalyKinds;
-import dev.glomers.workload.evidence.CommonAnomalies;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,7 +161,7 @@ public final class RunChecker {
         List.copyOf(anomalies),
         skippedChecks(workload, liveness),
         figures(workload, liveness),
-        clients.workload().hasOwnLatency()
+        Workloads.of(test).has(Trait.OWN_LATENCY)
             ? workload.latency()
             : workload.latency().or(stats::latency),
         stats.operationCount(),
@@ -183,7 +184,8 @@ public final class RunChecker {
     Map<String, Number> figures = new LinkedHashMap<>(workload.figures());
     figures.putAll(world.protocolMonitor().findings().figures());
     figures.putAll(liveness.figures());
-    if (CommonAnomalies.TIMEOUTS.isPossibleIn(test)) {
+    // A node that is cut off from the quorum cannot avoid timeouts.
+    if (!Workloads.of(test).has(Trait.NEEDS_QUORUM)) {
       figures.putAll(Timeouts.toFigures(clients.history(), clients.workload()));
     }
     InvariantChecker invariants = world.invariantChecker();

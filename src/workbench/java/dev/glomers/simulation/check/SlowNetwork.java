@@ -2,6 +2,8 @@ package dev.glomers.simulation.check;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.workload.Workload;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 
 /**
  * Recognizes a test whose latency alone can make the clients of a correct node time out.
@@ -23,6 +25,6 @@ public final class SlowNetwork {
     boolean tailReachesTimeout =
         test.latencyDist().endsWith("exponential")
             && (long) EXPONENTIAL_TAIL_FACTOR * test.latency() >= workload.timeout().toMillis();
-    return test.isSlow() || (workload.needsRoundTrip() && tailReachesTimeout);
+    return test.isSlow() || (tailReachesTimeout && Workloads.of(test).has(Trait.NEEDS_ROUND_TRIP));
   }
 }

@@ -124,7 +124,7 @@ public final class ViolationWatcher {
   }
 
   private boolean isCertain(Anomaly anomaly) {
-    AnomalyCatalog catalog = Workloads.named(test.workload()).anomalies();
+    AnomalyCatalog catalog = Workloads.of(test).anomalies();
     return catalog.find(anomaly.kind()).orElseThrow().isCertain(anomaly, test);
   }
 

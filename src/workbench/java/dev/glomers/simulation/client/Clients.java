@@ -1,6 +1,7 @@
 package dev.glomers.simulation.client;
 
 import dev.glomers.history.History;
+import dev.glomers.history.JepsenForm;
 import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.Operation;
 import dev.glomers.history.Operation.Phase;
@@ -15,6 +16,8 @@ import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.WorkloadType;
 import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,6 +62,7 @@ public final class Clients {
   private final World world;
   private final Servers servers;
   private final Clock clock;
+  private final WorkloadType type;
   private final Workload workload;
   private final int threadCount;
   private final boolean opensNewClients;
@@ -126,10 +130,9 @@ public final class Clients {
     operationRandom = world.random().of("workload");
     // A method reference would be bound to the first generator.
     RandomGenerator currentOperationRandom = () -> operationRandom.nextLong();
+    type = Workloads.of(test);
     workload =
-        Workloads.named(test.workload())
-            .factory()
-            .apply(new WorkloadContext(world.nodeIds(), test, currentOperationRandom));
+        type.factory().apply(new WorkloadContext(world.nodeIds(), test, currentOperationRandom));
   }
 
   public Workload workload() {
@@ -339,8 +342,8 @@ public final class Clients {
 
       closingIndex = index;
       Record request = next.get();
-      boolean isExtraAttempt = retryCount > 0 && !workload.retriesFinalOperations();
-      boolean isProbe = phase == Phase.PROBE || isExtraAttempt || workload.isProbe(request);
+      boolean isExtraAttempt = retryCount > 0 && !type.has(Trait.RETRIES_FINAL_OPERATIONS);
+      boolean isProbe = phase == Phase.PROBE || isExtraAttempt || !(request instanceof JepsenForm);
       start(request, isProbe ? Phase.PROBE : Phase.FINAL);
     }
 
@@ -361,13 +364,13 @@ public final class Clients {
     }
 
     private void replaceProcess(int newProcess) {
-      if (workload.reusesClients() && !opensNewClients) {
+      if (type.has(Trait.REUSES_CLIENTS) && !opensNewClients) {
         process.connection().continueAs(newProcess);
         process = startProcess(process.connection());
         return;
       }
       // Maelstrom sends no probes, so a late reply to a probe breaks none of its rules.
-      if (workload.reusesClients() || phase == Phase.PROBE) {
+      if (type.has(Trait.REUSES_CLIENTS) || phase == Phase.PROBE) {
         process.connection().abandon();
       } else {
         connectionToClose = process.connection();

@@ -2,6 +2,10 @@ package dev.glomers.simulation.limits;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.workload.catalog.Retained;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.WorkloadType;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +37,7 @@ public final class MemoryEstimate {
   private record Cost(String options, double bytes) {}
 
   private final List<Cost> costs = new ArrayList<>();
-  private final String workload;
+  private final WorkloadType workload;
   private final double nodes;
   private final double operations;
 
@@ -41,10 +45,10 @@ public final class MemoryEstimate {
   private final double steps;
 
   private MemoryEstimate(OfficialTest test) {
-    workload = test.workload();
+    workload = Workloads.of(test);
     nodes = test.nodeCount();
     operations = test.rate() * test.timeLimit();
-    steps = workload.startsWith("txn-") ? operations * (1.0 + test.maxTxnLength()) / 2 : operations;
+    steps = operations * (workload.has(Trait.TRANSACTIONS) ? (1.0 + test.maxTxnLength()) / 2 : 1);
   }
 
   /** Estimates a run whose nodes are processes or WebAssembly guests, and so use no Java heap. */
@@ -68,7 +72,7 @@ public final class MemoryEstimate {
     double clients = test.clients();
     // The init message of each node lists all nodes.
     add(NODES, nodes * nodes, 40);
-    if (workload.equals("broadcast") && test.topology().equals("total")) {
+    if (workload.has(Trait.TOPOLOGY) && test.topology().equals("total")) {
       // The topology message of each node lists all nodes as the neighbors of every node.
       add(NODES, nodes * nodes * nodes, 15);
     }
@@ -81,36 +85,29 @@ public final class MemoryEstimate {
         test.nemesis().contains("kill") ? faults * Math.min(1, 60.0 / test.timeLimit()) : 0;
     add("--time-limit, raise --nemesis-interval", faults * nodes, 500);
     add("--node-count, raise --nemesis-interval", recentKills * nodes, 1_500);
-    switch (workload) {
-      // The history has each ID as JSON, and the checker indexes them all.
-      case "unique-ids" -> add(OPERATIONS, operations, 350);
-      // An operation of this workload was measured at about 670 bytes, with three nodes.
-      case "lin-kv" -> add(OPERATIONS, operations, 150);
-      case "broadcast", "g-set" -> {
-        // Each read returns all values, and each client ends with a read.
-        add(OPERATIONS, operations * operations, 0.03);
-        add(CLIENTS, clients * operations, 3);
-      }
-      // Each client polls every entry of the logs.
-      case "kafka" -> add(CLIENTS + " or --time-limit", clients * operations, 26);
-      case "txn-rw-register" -> add("--max-txn-length, " + OPERATIONS, steps, 160);
-      case "txn-list-append" -> {
-        add("--max-txn-length, " + OPERATIONS, steps, 160);
-        // Each read returns a whole list.
-        add("--max-writes-per-key", steps * Math.min(steps, test.maxWritesPerKey()), 3);
-      }
-      default -> {}
+    if (workload.has(Trait.TRANSACTIONS)) {
+      add("--max-txn-length, " + OPERATIONS, steps, 160);
     }
+    add(OPERATIONS, operations, bytesOf(Retained.OPERATION));
+    add(OPERATIONS, operations * operations, bytesOf(Retained.READ_VALUE));
+    add(CLIENTS, clients * operations, bytesOf(Retained.FINAL_READ_VALUE));
+    add(CLIENTS + " or --time-limit", clients * operations, bytesOf(Retained.POLLED_ENTRY));
+    double listLength = Math.min(steps, test.maxWritesPerKey());
+    add("--max-writes-per-key", steps * listLength, bytesOf(Retained.LIST_ELEMENT));
+  }
+
+  private double bytesOf(Retained thing) {
+    return workload.retainedBytes().getOrDefault(thing, 0.0);
   }
 
   private void addNodes(Part part) {
-    if (workload.equals("echo") || workload.equals("unique-ids")) {
-      // The nodes of these workloads share no state.
+    if (workload.has(Trait.NO_SHARED_STATE)) {
       return;
     }
     // Each node tracks its peers, and has a replica of all data.
     add(NODES, nodes * nodes, 500);
-    add(NODES + ", " + OPERATIONS, nodes * steps, workload.equals("kafka") ? 200 : 70);
+    double replicaBytes = workload.retainedBytes().getOrDefault(Retained.REPLICA, 70.0);
+    add(NODES + ", " + OPERATIONS, nodes * steps, replicaBytes);
     if (part.property("glomers.gossip.topology", String.class, "star").equals("mesh")) {
       // Each node of a mesh tracks, for each peer, how much the peer has of each node's data.
       add(NODES, nodes * nodes * nodes, 70);

@@ -34,7 +34,7 @@ public final class AnomalyKinds {
   private static final List<AnomalyCatalog> CATALOGS =
       Stream.concat(
               Stream.of(CommonAnomalies.ANOMALIES),
-              Workloads.all().stream().map(Workloads.Entry::anomalies))
+              Workloads.all().stream().map(WorkloadType::anomalies))
           .distinct()
           .toList();
 

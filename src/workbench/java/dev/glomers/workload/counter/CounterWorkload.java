@@ -1,6 +1,8 @@
 package dev.glomers.workload.counter;
 
+import dev.glomers.history.History;
 import dev.glomers.history.JepsenForm;
+import dev.glomers.history.Operation;
 import dev.glomers.history.Outcome;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.workload.Checker;
@@ -10,6 +12,7 @@ import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The counter workloads {@code g-counter} (challenge 4) and {@code pn-counter}. Clients add to one
@@ -114,5 +117,15 @@ public final class CounterWorkload implements Workload {
   @Override
   public Checker checker() {
     return new CounterChecker(growOnly);
+  }
+
+  /** Adds the entries of Maelstrom's results for a finished run. */
+  public static void addResults(
+      Map<String, Object> results, History history, Map<String, Number> figures) {
+    Stream<Operation> finalReads =
+        history
+            .of(Read.class)
+            .filter(read -> read.isFinal() && read.isOfMaelstrom() && read.isOk());
+    results.put("final-reads", finalReads.map(read -> read.result(ReadOk.class).value()).toList());
   }
 }

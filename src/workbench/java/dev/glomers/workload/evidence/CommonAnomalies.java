@@ -13,7 +13,6 @@ import dev.glomers.history.Basis.Requirement;
 import dev.glomers.history.Source;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
-import java.util.Set;
 
 /** The kinds of anomalies that can occur in any workload. */
 public final class CommonAnomalies {
@@ -196,8 +195,6 @@ public final class CommonAnomalies {
                   "Reply to every request, even during a partition, if only with an error.",
                   "A timeout is a permitted outcome, unless the test asks for total"
                       + " availability."))
-          // A strongly consistent system cannot serve both sides of a partition.
-          .possibleOnlyIf(test -> !Set.of("lin-kv", "txn-list-append").contains(test.workload()))
           .declare();
 
   // The bugs that only the simulator can see.

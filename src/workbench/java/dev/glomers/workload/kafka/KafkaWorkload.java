@@ -2,6 +2,7 @@ package dev.glomers.workload.kafka;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.history.History;
 import dev.glomers.history.JepsenForm;
 import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.Outcome;
@@ -142,7 +143,11 @@ public final class KafkaWorkload implements Workload {
     }
   }
 
-  /** The operation that lists the committed offsets of keys. Maelstrom has no such operation. */
+  /**
+   * The probe that lists the committed offsets of keys. Other probes follow the final operations.
+   * This probe must precede the final polls, because their commits reach every node and would mask
+   * a lost commit.
+   */
   record ListCommitted(List<Integer> keys) {
     @Override
     public String toString() {
@@ -204,21 +209,6 @@ public final class KafkaWorkload implements Workload {
     return finalPollsByThread
         .computeIfAbsent(thread, unused -> new FinalPolls(nowNanos, new TreeMap<>(highestOffsets)))
         .operationAt(step, nowNanos);
-  }
-
-  /**
-   * Marks {@link ListCommitted} as a probe, an operation that Maelstrom's clients do not perform.
-   * Other probes follow the final operations. This probe must precede the final polls, because
-   * their commits reach every node and would mask a lost commit.
-   */
-  @Override
-  public boolean isProbe(Record operation) {
-    return operation instanceof ListCommitted;
-  }
-
-  @Override
-  public boolean retriesFinalOperations() {
-    return true;
   }
 
   @Override
@@ -353,5 +343,14 @@ public final class KafkaWorkload implements Workload {
       }
       return findings;
     };
+  }
+
+  /** Adds the entries of Maelstrom's results for a finished run. */
+  public static void addResults(
+      Map<String, Object> results, History history, Map<String, Number> figures) {
+    Number lagMillis = figures.get("worst-lag-ms");
+    if (lagMillis != null) {
+      results.put("worst-realtime-lag", Map.of(newKeyword("lag"), lagMillis.doubleValue() / 1000));
+    }
   }
 }

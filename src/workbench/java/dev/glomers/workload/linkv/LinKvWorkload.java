@@ -242,16 +242,6 @@ public final class LinKvWorkload implements Workload {
   }
 
   @Override
-  public boolean reusesClients() {
-    return true;
-  }
-
-  @Override
-  public boolean needsRoundTrip() {
-    return true;
-  }
-
-  @Override
   public boolean isRegularFailure(Operation operation) {
     if (operation.failedWith(ErrorCode.KEY_DOES_NOT_EXIST)) {
       return !(operation.request() instanceof Write);

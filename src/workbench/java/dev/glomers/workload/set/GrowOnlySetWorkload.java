@@ -68,11 +68,6 @@ abstract class GrowOnlySetWorkload implements Workload {
   }
 
   @Override
-  public final boolean hasOwnLatency() {
-    return true;
-  }
-
-  @Override
   public final boolean hasFinalOperations() {
     return true;
   }

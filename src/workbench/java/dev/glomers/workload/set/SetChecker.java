@@ -134,6 +134,7 @@ public final class SetChecker implements Checker {
                   Source.statement("3a"),
                   "Answer a read from the node's own values.",
                   "The statement asks for the values that the node has seen, but does not forbid a store."))
+          .possibleOnlyIf(test -> test.workload().equals("broadcast"))
           .declare();
 
   private final Findings findings = new Findings();

@@ -1,32 +1,27 @@
 package dev.glomers.workload.set;
 
 import dev.glomers.history.History;
+import dev.glomers.history.Latency;
 import dev.glomers.history.Operation;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What became of the elements in a run of {@code broadcast} or {@code g-set}, in the terms of
- * {@link SetChecker}. All lists are in ascending order.
- *
- * @param attemptCount the number of elements that clients tried to add
- * @param stableLatenciesNanos the latency of each stable element
- * @param stale the stable elements whose latency is above zero
- * @param lost the known elements that the last read lacks
- * @param neverRead the elements that are neither stable nor lost
- * @param hasFinalReads whether any read succeeded after the nodes had time to converge
+ * Reports what became of the elements in a run of {@code broadcast} or {@code g-set}, in the terms
+ * of {@link SetChecker}. An element is <i>stale</i> if it is stable with a latency above zero, and
+ * <i>never read</i> if it is neither stable nor lost. All lists are in ascending order.
  */
-public record SetStatistics(
-    int attemptCount,
-    List<Long> stableLatenciesNanos,
-    List<Integer> stale,
-    List<Integer> lost,
-    List<Integer> neverRead,
-    boolean hasFinalReads) {
-  /** Analyzes the history of a finished run. */
-  public static SetStatistics of(History history) {
+public final class SetStatistics {
+  private SetStatistics() {}
+
+  /** Adds the entries of Maelstrom's results for a finished run. */
+  public static void addResults(
+      Map<String, Object> results, History history, Map<String, Number> figures) {
     // Final operations run only at the nodes whose faults have ended. Like the checker, this
     // analysis ignores the other nodes, which need not converge.
     Set<String> healedNodes =
@@ -38,21 +33,39 @@ public record SetStatistics(
     List<ElementHistory> elements =
         setHistory.elementHistories(
             operation -> healedNodes.isEmpty() || healedNodes.contains(operation.node()));
-    return new SetStatistics(
-        elements.size(),
-        elements.stream()
-            .filter(ElementHistory::isStable)
-            .map(ElementHistory::latencyNanos)
-            .sorted()
-            .toList(),
-        select(elements, element -> element.isStable() && element.latencyNanos() > 0),
-        select(elements, ElementHistory::isLost),
-        select(elements, element -> !element.isStable() && !element.isLost()),
-        setHistory.reads().stream().anyMatch(Operation::isFinal));
+    // Without final reads, an element that seems lost may still have been on its way.
+    if (setHistory.reads().stream().anyMatch(Operation::isFinal)) {
+      List<Integer> lost = select(elements, ElementHistory::isLost);
+      results.put("lost-count", lost.size());
+      results.put("lost", lost);
+    }
+    List<ElementHistory> stable = elements.stream().filter(ElementHistory::isStable).toList();
+    List<Integer> stale = select(stable, element -> element.latencyNanos() > 0);
+    List<Integer> neverRead = select(elements, element -> !element.isStable() && !element.isLost());
+    results.put("stable-count", stable.size());
+    results.put("stale-count", stale.size());
+    results.put("stale", stale);
+    results.put("never-read-count", neverRead.size());
+    long[] nanos = stable.stream().mapToLong(ElementHistory::latencyNanos).sorted().toArray();
+    Latency.of(nanos)
+        .ifPresent(latency -> results.put("stable-latencies", quantileMillis(nanos[0], latency)));
+    results.put("attempt-count", elements.size());
+    results.put("never-read", neverRead);
   }
 
   private static List<Integer> select(
       List<ElementHistory> elements, Predicate<ElementHistory> condition) {
     return elements.stream().filter(condition).map(ElementHistory::element).toList();
+  }
+
+  private static Map<Number, Long> quantileMillis(long minNanos, Latency latency) {
+    Map<Number, Long> quantiles = new LinkedHashMap<>();
+    quantiles.put(0, minNanos);
+    quantiles.put(0.5, latency.p50Nanos());
+    quantiles.put(0.95, latency.p95Nanos());
+    quantiles.put(0.99, latency.p99Nanos());
+    quantiles.put(1, latency.maxNanos());
+    quantiles.replaceAll((quantile, nanos) -> TimeUnit.NANOSECONDS.toMillis(nanos));
+    return quantiles;
   }
 }

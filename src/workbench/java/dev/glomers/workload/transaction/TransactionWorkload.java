@@ -127,9 +127,4 @@ public abstract class TransactionWorkload implements Workload {
 
   /** Called when a client receives a {@code txn_ok}, before the simulation takes another step. */
   protected void onCommit(Connection connection, TxnOk result) {}
-
-  @Override
-  public final boolean reusesClients() {
-    return true;
-  }
 }
