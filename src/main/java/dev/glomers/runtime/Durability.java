@@ -30,8 +30,10 @@ public enum Durability {
   /**
    * The node writes all of its state to a {@linkplain Storage#temporaryJournal temporary journal}
    * before it replies, and waits for no sync. The state survives a kill of the node's process, but
-   * not a crash of the machine, and every new test starts empty. A node that is started by hand
-   * keeps this journal only if {@code glomers.data-dir} is set.
+   * not a crash of the machine.
+   *
+   * <p>Every new test starts empty. A node that is started by hand keeps this journal only if
+   * {@code glomers.data-dir} is set.
    */
   TEMPORARY
 }

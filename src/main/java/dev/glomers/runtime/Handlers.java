@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The body of a message is a record. On the wire, the body's {@code type} is the record's simple
- * name in snake case, and the body's fields are the record's components in snake case. Fields that
+ * name in snake case, and the body's fields are the record's components in snake case. The suffix
+ * {@code Body} is no part of the type, so {@code EchoBody} has the type {@code echo}. Fields that
  * the record does not declare are ignored, and every component is required unless it is an {@code
  * Optional}. A component may have any type that Jackson maps, and Jackson's annotations and the
  * application's {@code ObjectMapper} customizers apply. Registering a handler throws {@link

@@ -31,15 +31,6 @@ final class CommandMarkdown {
   private final List<CommandSpec> commands = CommandModel.commands();
   private final List<CommandSpec> subcommands = commands.subList(1, commands.size());
 
-  /** Returns a link to the section of each command. */
-  String overview() {
-    return wrap(
-        subcommands.stream()
-            .map(command -> "[`%1$s`](#glomers-%1$s)".formatted(command.name()))
-            .collect(joining(", ", "The commands are ", ".")),
-        "");
-  }
-
   /** Returns a section for each subcommand, with its summary and the options that only it has. */
   String commandSections() {
     return subcommands.stream().map(this::commandSection).collect(joining());

@@ -25,7 +25,6 @@ class CommandReferenceTest {
   @Test
   void commandsAndOptionsAreUpToDate() throws IOException {
     CommandMarkdown markdown = new CommandMarkdown();
-    generated("overview").assertIsUpToDate(markdown.overview());
     generated("commands").assertIsUpToDate(markdown.commandSections());
     generated("test options").assertIsUpToDate(markdown.groupList(OptionGroup.TEST));
     generated("fault options").assertIsUpToDate(markdown.groupList(OptionGroup.FAULTS));

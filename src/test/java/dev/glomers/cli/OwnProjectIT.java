@@ -53,6 +53,48 @@ class OwnProjectIT {
       }
       """;
 
+  /** Tests the removals of the manual's set, which its workload does not send. */
+  private static final String SET_TEST =
+      """
+      package org.example;
+
+      import static org.junit.jupiter.api.Assertions.assertEquals;
+      import static org.junit.jupiter.api.Assertions.assertTrue;
+
+      import dev.glomers.part.Parts;
+      import dev.glomers.simulation.TestCluster;
+      import dev.glomers.simulation.TestReply;
+      import dev.glomers.simulation.Wiring;
+      import java.time.Duration;
+      import java.util.List;
+      import org.junit.jupiter.api.Test;
+
+      class GossipSetTest {
+        @Test
+        void acknowledgedElementSurvivesAKill() {
+          var wiring = Wiring.of(Parts.find().get("gossip-set"), GossipSet.class);
+          var cluster = new TestCluster<>(2, wiring);
+          cluster.cut(0, 1); // Only n0 will have the items.
+          TestReply added = cluster.request(0, new GossipSet.Add(7));
+          cluster.request(0, new GossipSet.Add(8));
+          cluster.request(0, new GossipSet.Remove(8));
+          cluster.run(Duration.ofSeconds(1));
+          assertTrue(added.isOk());
+
+          cluster.node(0).kill();
+          cluster.heal();
+          cluster.node(0).start();
+          cluster.run(Duration.ofSeconds(10));
+
+          for (int node = 0; node < 2; node++) {
+            TestReply read = cluster.request(node, new GossipSet.Read());
+            cluster.run(Duration.ofSeconds(1));
+            assertEquals(List.of(7L), read.body(GossipSet.ReadOk.class).value());
+          }
+        }
+      }
+      """;
+
   @TempDir Path project;
   @TempDir Path repository;
 
@@ -73,6 +115,7 @@ class OwnProjectIT {
     }
     Files.writeString(project.resolve("src/main/java/org/example/Stuck.java"), STUCK_BEAN);
     Files.writeString(project.resolve("src/main/java/org/example/Tuned.java"), TUNED_BEAN);
+    Files.writeString(project.resolve("src/test/java/org/example/GossipSetTest.java"), SET_TEST);
 
     runMaven("package");
 
@@ -85,18 +128,15 @@ class OwnProjectIT {
     assertThat(project.resolve("target/surefire-reports/org.example.SumQuarkusTest.txt"))
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
-    assertThat(project.resolve("target/surefire-reports/org.example.TicketsTest.txt"))
-        .content()
-        .contains("Tests run: 1, Failures: 0, Errors: 0");
     assertThat(project.resolve("target/surefire-reports/org.example.LocksTest.txt"))
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
-    assertThat(project.resolve("target/nodes/tickets")).isExecutable();
+    assertThat(project.resolve("target/nodes/locks")).isExecutable();
     Shell shell = new Shell(project, Map.of());
     Shell.Result all = shell.run("", "target/glomers", "simulate", "all");
     assertThat(all.status()).as(all.err()).isZero();
     assertThat(all.out() + all.err())
-        .contains("8-sum", "rumor", "gossip-set", "skipping locks", "skipping tickets")
+        .contains("8-sum", "rumor", "gossip-set", "skipping locks")
         .doesNotContain("not checked");
     Shell.Result withoutProperty = shell.run("", "target/glomers", "hello");
     assertThat(withoutProperty.err()).contains("hello.name is not set").hasLineCount(1);

@@ -1,23 +1,17 @@
 package dev.glomers.simulation.fault;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.manual.GeneratedSection;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the tables of the manual's page of faults, and checks the numbers in its text. */
+/** Generates the table of the manual's page of faults, and checks the numbers in its text. */
 class FaultsReferenceTest {
   private static final String PAGE = "reference/faults.md";
 
@@ -84,33 +78,5 @@ class FaultsReferenceTest {
                 .formatted(Figures.format(defaults.nemesisInterval())),
             "`--recovery` seconds (default: %s)"
                 .formatted(Figures.format(defaults.get(TestOption.RECOVERY))));
-  }
-
-  @Test
-  void toleranceTableShowsTheFaultsThatEachPartWithstands() throws IOException {
-    List<Part> parts = Parts.find().withWorkload();
-    Map<List<String>, List<String>> partsByFaults = new LinkedHashMap<>();
-    for (Part part : parts) {
-      partsByFaults
-          .computeIfAbsent(part.toleratedFaults(), unused -> new ArrayList<>())
-          .add(part.name());
-    }
-    List<String> commonFaults = new ArrayList<>(Fault.idsFor(NodeKind.JAVA));
-    partsByFaults.keySet().forEach(commonFaults::retainAll);
-
-    StringBuilder table = new StringBuilder("| Parts | Tolerated faults |\n| --- | --- |\n");
-    table.append("| all | %s |\n".formatted(codeList(commonFaults)));
-    partsByFaults.forEach(
-        (faults, names) -> {
-          List<String> extra = faults.stream().filter(f -> !commonFaults.contains(f)).toList();
-          if (!extra.isEmpty()) {
-            table.append("| %s | also %s |\n".formatted(codeList(names), codeList(extra)));
-          }
-        });
-    new GeneratedSection(PAGE, "tolerated").assertIsUpToDate(table.toString());
-  }
-
-  private static String codeList(List<String> names) {
-    return names.stream().map(name -> "`" + name + "`").collect(joining(", "));
   }
 }

@@ -152,9 +152,9 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("unanswered", FAILED_OPERATION, AFTER_RECOVERY)
           .meaning(
-              "A final operation timed out, or failed in nine attempts. A counter's"
-                  + " final read is retried only after error 11 or 30. In the simulator,"
-                  + " any operation timed out during an endless loop of messages.")
+              "A final operation timed out, or got an error even after its retries. In the"
+                  + " simulator, this kind also covers any timeout during an endless loop of"
+                  + " messages.")
           .basis(REQUESTS_ARE_SERVED)
           .declare();
 

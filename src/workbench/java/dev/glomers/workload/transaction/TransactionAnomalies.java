@@ -219,8 +219,8 @@ public final class TransactionAnomalies {
           .kind("lost-write", MISSING_DATA, AFTER_RECOVERY)
           .meaning(
               "A committed write to a register is gone, and no newer write has replaced it."
-                  + " The write is excused if only killed nodes had seen it, unless they are"
-                  + " simulated beans with a journal, or processes with the durability `temporary`.")
+                  + " A kill excuses the loss if only killed nodes had seen the write, and none of"
+                  + " them is a bean with a journal.")
           .basis(
               new Requirement(
                   Source.statement("6a").byInference(), "No committed write may vanish."))
