@@ -1,38 +1,42 @@
 /**
- * Guesses which program of a project solves which part. {@link dev.glomers.check.guess.Guess} takes
- * a directory, and returns the candidates for each part. It applies these rules in order:
+ * Guesses which program solves which part. {@link dev.glomers.check.guess.Guess} takes a project's
+ * directory, and returns each part's candidates: a <em>pick</em> and its <em>rivals</em>.
  *
  * <ol>
- *   <li><b>Nodes.</b> A program is a Go main package, a Cargo binary, a Java or Kotlin file with a
- *       main method, or an executable script that is not for a shell. Tests, build output and
- *       Maelstrom's demos do not count. A program is a <em>node</em> if its source shows
- *       Maelstrom's protocol, or if it only calls a library that does. Only nodes ever run.
- *   <li><b>The user's keys.</b> A key in an edited {@code glomers.properties} decides its parts. It
- *       also decides the challenge's later parts, unless the path of a node names such a part.
- *   <li><b>Challenge by path.</b> A node belongs to the challenge that its path names, by a word
- *       (echo, unique or ids, broadcast, counter, kafka or log, txn) or by a number (3b, task-3).
- *       Another workload, such as pn-counter, names none. A node that fails and answers only a
- *       challenge without a node is misnamed, and moves to that challenge.
- *   <li><b>Challenge by probe.</b> If a challenge's first part is still open, the nodes get a
- *       <em>probe</em>, which is a short run with the requests of each challenge. The challenge
- *       takes the nodes that answer it, and prefers those whose paths name no other challenge. If
- *       none answers, it takes those that attempt it. A node that answers nothing is dropped if a
- *       script imports it, or if its path has a word such as template or tool.
- *   <li><b>Part.</b> A node takes the parts whose letters its path has (3b, 6bc), or else the parts
- *       whose titles share the most words with its path (single, multi, fault tolerant, efficient,
- *       uncommitted, committed). With neither, it takes the first part. Paths that differ only by a
- *       counter take these parts in order. If several nodes want a part, the better match wins,
- *       then Go or Rust, then the path with fewer words, and then the alphabetical order.
- *   <li><b>Borrowing.</b> A part without a node borrows the program of the nearest earlier part of
- *       its challenge, or else of the nearest later part. The first part that remains open gets a
- *       node that could not be probed, so that its test shows the cause.
- *   <li><b>Dry run.</b> A guessed script first starts in a copy of the project. If it changes the
- *       user's files and does not answer {@code init}, it never runs in the project itself.
- *   <li><b>Rivals.</b> The challenge's other nodes whose paths fit a guessed part as well are
- *       <em>rivals</em>, and are tested too. If their exit statuses differ, there is no verdict.
- *   <li><b>Record.</b> The guesses go into {@code glomers.properties}, unless the user has edited
- *       it. They are never read back, so no guess depends on an earlier check. The exception is a
- *       program that a command line has named in a project without nodes.
+ *   <li><b>Programs</b> are Go main packages, Cargo binaries, Java or Kotlin files with a main
+ *       method, and executable files whose {@code #!} line names no shell. Tests, build output and
+ *       Maelstrom's demos do not count. A program is dropped unless its source has a word such as
+ *       {@code echo_ok}, imports a Maelstrom library, or merely starts code that does.
+ *   <li><b>The user's keys</b> in an edited {@code glomers.properties} win. A key such as {@code
+ *       3b.go} also covers each later part of its challenge that no program's path names.
+ *   <li><b>A path names a challenge</b> by a word (echo, unique, ids, broadcast, counter, kafka,
+ *       log, txn, transaction) or a number (3b, task-3, the directory 03). A path with pn-counter,
+ *       g-set, list-append or datomic is for another workload, and names no challenge.
+ *   <li><b>A path names a part</b> by its letter (3b, 6bc, txn_c; there are no ranges), or else by
+ *       the most words that only some titles have (single, multi, fault tolerant, efficient, read
+ *       uncommitted, read committed). A path that names no part asks for the first part. Paths that
+ *       differ only by a number, such as efficient-1 and efficient-2, take their parts in order.
+ *   <li><b>The pick</b> is the program that asks for the part with a letter, else with the most
+ *       title words. Ties go to Go or Rust, then to fewer words, and then to the alphabet.
+ *   <li><b>Probes</b> help a challenge whose first part has no pick. A probe is a short run with
+ *       the requests of each challenge. The programs that answer this challenge then compete under
+ *       rules 4 and 5; those that are named for another challenge compete only if no other answers.
+ *       If none answers, the programs that crash on its requests or mention them compete. A silent
+ *       program is dropped if a script imports it, or if its path has a word such as template.
+ *   <li><b>A part without a pick borrows</b> that of the nearest earlier part of its challenge, or
+ *       else of the nearest later part. If parts still have none, the first of them gets a program
+ *       whose probe could not run, so that the part's test shows the cause.
+ *   <li><b>Rivals</b> are the challenge's programs that are no pick of any of its parts. If the
+ *       pick's path names the part, a rival's path must name it too. Otherwise a rival's path names
+ *       no part, or the same part as the pick's. A program whose path names no challenge counts if
+ *       its source mentions the challenge's requests. If a borrowed pick fails, the picks of later
+ *       parts are rivals too. The part has a verdict only if all tests give the same exit status.
+ *   <li><b>A pick that fails</b>, and a rival that disagrees, get a probe too. If such a program
+ *       answers only a challenge that has no program, it is misnamed, and moves to that challenge.
+ *   <li><b>A script has a dry run</b> in a copy of the project before it first runs. If it changes
+ *       files there without answering {@code init}, it does not run until the user names it.
+ *   <li><b>The picks are saved</b> in {@code glomers.properties}, but count only once the user has
+ *       edited that file. A project without programs remembers one that a command line has named.
  * </ol>
  */
 package dev.glomers.check.guess;
