@@ -4,9 +4,10 @@
  *
  * <ol>
  *   <li><b>Programs</b> are Go main packages, Cargo binaries, Java or Kotlin files with a main
- *       method, and executable files whose {@code #!} line names no shell. Tests, build output and
- *       Maelstrom's demos do not count. A program is dropped unless its source has a word such as
- *       {@code echo_ok}, imports a Maelstrom library, or merely starts code that does.
+ *       method, and executable scripts with a {@code #!} line, unless they are for a shell. Tests,
+ *       build output and Maelstrom's demos do not count. A program is dropped unless its source has
+ *       a word such as {@code echo_ok}, or imports Maelstrom's library. The project's own library
+ *       counts as the source of a short or an only program, and of one with a name like cmd/echo.
  *   <li><b>The user's keys</b> in an edited {@code glomers.properties} win. A key such as {@code
  *       3b.go} also covers each later part of its challenge that no program's path names.
  *   <li><b>A path names a challenge</b> by a word (echo, unique, ids, broadcast, counter, kafka,
@@ -19,15 +20,15 @@
  *   <li><b>The pick</b> is the program that asks for the part with a letter, else with the most
  *       title words. Ties go to Go or Rust, then to fewer words, and then to the alphabet.
  *   <li><b>Probes</b> help a challenge whose first part has no pick. A probe is a short run with
- *       the requests of each challenge. The programs that answer this challenge then compete under
- *       rules 4 and 5; those that are named for another challenge compete only if no other answers.
- *       If none answers, the programs that crash on its requests or mention them compete. A silent
+ *       the requests of each challenge. The programs that give this challenge's typical reply then
+ *       compete under rules 4 and 5, at first without those that are named for another challenge.
+ *       If no program gives it, those compete that crash on its requests or mention them. A silent
  *       program is dropped if a script imports it, or if its path has a word such as template.
  *   <li><b>A part without a pick borrows</b> that of the nearest earlier part of its challenge, or
  *       else of the nearest later part. If parts still have none, the first of them gets a program
  *       whose probe could not run, so that the part's test shows the cause.
  *   <li><b>Rivals</b> are the challenge's programs that are no pick of any of its parts. If the
- *       pick's path names the part, a rival's path must name it too. Otherwise a rival's path names
+ *       pick's path names the part, a rival's path must name it too. If not, a rival's path must name
  *       no part, or the same part as the pick's. A program whose path names no challenge counts if
  *       its source mentions the challenge's requests. If a borrowed pick fails, the picks of later
  *       parts are rivals too. The part has a verdict only if all tests give the same exit status.
