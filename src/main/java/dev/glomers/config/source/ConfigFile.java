@@ -65,7 +65,7 @@ public record ConfigFile(String name, String text) {
             ^ \\h* (?: export \\h+ | (?= GLOMERS_ | QUARKUS_ ) )
             (\\w+) \\h* = \\h*
             (?: "([^"\\v]*)" | '([^'\\v]*)' | (.*?) )
-            \\h* (?: (?<= \\h ) \\# .* )? $
+            \\h* (?: (?<= \\h ) \\# [^\\r\\n]* )? $
             """,
             Pattern.COMMENTS | Pattern.MULTILINE);
     return assignment.matcher(envFile).replaceAll("$1=$2$3$4");
@@ -90,8 +90,8 @@ public record ConfigFile(String name, String text) {
     };
   }
 
-  private Map<String, String> parse() {
-    requireDecoded();
+  /** Returns the values by their keys. */
+  Map<String, String> parse() {
     Properties properties = new Properties();
     try {
       properties.load(new StringReader(text));
@@ -102,6 +102,7 @@ public record ConfigFile(String name, String text) {
           name
               + ": a backslash followed by u starts a Unicode escape; write two backslashes instead");
     }
+    requireDecoded(properties);
     Map<String, String> values = new HashMap<>();
     for (String key : properties.stringPropertyNames()) {
       values.put(key, properties.getProperty(key).strip());
@@ -109,14 +110,17 @@ public record ConfigFile(String name, String text) {
     return values;
   }
 
-  /** Refuses a malformed line by its number, because its text may be a secret. */
-  private void requireDecoded() {
+  /**
+   * Refuses a line whose setting the decoding has destroyed. The message names the line by its
+   * number, because the text may be a secret.
+   */
+  private void requireDecoded(Properties properties) {
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      // UTF-8 that was appended to UTF-16 decodes without any ASCII, not even a line break.
-      boolean isAppended = !line.isEmpty() && text.endsWith(line) && line.matches("\\P{ASCII}+");
-      if (isAppended || (isMalformed(line) && isMalformed(withoutComment(line)))) {
+      // A key without ASCII and without a value sets nothing. UTF-8 after UTF-16 decodes like that.
+      boolean isMeaningless = properties.containsKey(line) && line.matches("\\P{ASCII}+");
+      if (isMeaningless || (isMalformed(line) && isMalformed(withoutComment(line)))) {
         throw new UserError(
             "%s: line %d is in the wrong encoding; save the file as UTF-8".formatted(name, i + 1));
       }
@@ -124,7 +128,8 @@ public record ConfigFile(String name, String text) {
   }
 
   private String withoutComment(String line) {
-    return line.replaceFirst(isEnvFile() ? "(^|\\h)#.*" : "^\\h*[#!].*", "");
+    // Without (?s), a dot would not match U+0085, which ends no line of a properties file.
+    return line.replaceFirst(isEnvFile() ? "(?s)(^|\\h)#.*" : "(?s)^\\h*[#!].*", "");
   }
 
   /** The replacement character U+FFFD stands for malformed bytes. */

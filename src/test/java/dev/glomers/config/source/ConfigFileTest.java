@@ -3,6 +3,7 @@ package dev.glomers.config.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -21,7 +22,8 @@ class ConfigFileTest {
         "  export\tGLOMERS_DATA_DIR='/my data'  ",
         "export GLOMERS_DATA_DIR=\"/my data\" # the \"fast\" disk",
         "GLOMERS_DATA_DIR = \"/my data\"",
-        "GLOMERS_DATA_DIR=/my data # the fast disk"
+        "GLOMERS_DATA_DIR=/my data # the fast disk",
+        "GLOMERS_DATA_DIR=/my data # the fast \u0085 disk"
       })
   void envFileMayHaveTheSyntaxOfAShell(String line) throws IOException {
     ConfigSource source = readEnv("GLOMERS_SOLUTION=\r\n" + line + "\r\nNEXT=1\r\n");
@@ -39,6 +41,21 @@ class ConfigFileTest {
   @Test
   void usersOwnVariableKeepsItsQuotesAsInQuarkus() throws IOException {
     assertThat(readEnv("MY_JSON=\"a\" # b").getValue("my.json")).isEqualTo("\"a\" # b");
+  }
+
+  @Test
+  void lastLineOfAValueNeedsNoAscii() {
+    ConfigFile file = new ConfigFile("mine", "greeting=hello \\\n世界");
+    assertThat(file.toSource(1).getValue("greeting")).isEqualTo("hello 世界");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"application.properties", ".env"})
+  void commentInLatin1MayHaveAnyBytes(String name) throws IOException {
+    // The bytes C2 85 are a line separator in UTF-8, but not in a properties file.
+    String text = "# \u00c2\u0085 café\nsize=1\n";
+    Path file = Files.writeString(directory.resolve(name), text, StandardCharsets.ISO_8859_1);
+    assertThat(ConfigFile.read(file).toSource(1).getValue("size")).isEqualTo("1");
   }
 
   private ConfigSource readEnv(String text) throws IOException {
