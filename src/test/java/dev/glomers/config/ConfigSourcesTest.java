@@ -281,6 +281,14 @@ class ConfigSourcesTest {
   }
 
   @Test
+  void workingFileInAnotherEncodingIsRejectedBeforeItIsAnnounced() throws IOException {
+    String file = "work/config/application-7-mine.properties";
+    write(file, "");
+    Files.writeString(root.resolve(file), "glomers.data-dir=café", StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> parts().files()).hasMessageContaining("save the file as UTF-8");
+  }
+
+  @Test
   void commentsInLatin1AreHarmlessInAnEnvFile() throws IOException {
     String text = "# café\nOTHER=1\t# café\nGLOMERS_GOSSIP_GUARD=1ms # café\n";
     Files.writeString(root.resolve("project/.env"), text, StandardCharsets.ISO_8859_1);
@@ -303,6 +311,7 @@ class ConfigSourcesTest {
       Files.writeString(root.resolve(file), text, StandardCharsets.ISO_8859_1);
     }
     assertThat(valueOf(GUARD)).isEqualTo("20ms");
+    assertThat(parts().files().readsWorkingDirectory()).as("announces the files").isFalse();
   }
 
   @Test

@@ -3,11 +3,11 @@ package dev.glomers.config.source;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.Notice;
+import dev.glomers.support.text.TextFiles;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +55,10 @@ public final class ConfigFiles {
       Misspellings misspellings) {
     this.installation = installation;
     this.userDirectory = userDirectory;
-    this.workingFiles = WorkingDirectory.configFiles(workingDirectory, installation, userDirectory);
+    workingFiles =
+        WorkingDirectory.configFiles(workingDirectory, installation, userDirectory).stream()
+            .filter(file -> acceptIfReadable(file, /* isOfProject= */ false))
+            .toList();
     this.classPath = classPath;
     this.misspellings = misspellings;
 
@@ -67,8 +70,8 @@ public final class ConfigFiles {
     }
     Path envFile = installation.project().resolve(FileNames.ENV);
     // Python's virtual environments are often directories of this name.
-    if (Files.isRegularFile(envFile)) {
-      addUnlessUnreadable(shared, envFile, Ordinals.PROJECT_ENV_FILE);
+    if (Files.isRegularFile(envFile) && acceptIfReadable(envFile, /* isOfProject= */ true)) {
+      addFile(shared, envFile, Ordinals.PROJECT_ENV_FILE);
     }
     addWorkingFile(shared, FileNames.SHARED, Ordinals.WORKING_DIRECTORY);
     addWorkingFile(shared, FileNames.ENV, Ordinals.WORKING_ENV_FILE);
@@ -181,34 +184,37 @@ public final class ConfigFiles {
   private void addWorkingFile(List<ConfigSource> sources, String name, int ordinal) {
     for (Path file : workingFiles) {
       if (file.endsWith(name)) {
-        try {
-          addUnlessUnreadable(sources, file, ordinal);
-        } catch (UserError wrongEncoding) {
-          // Another program's file may be in Latin-1, or even encrypted.
-          if (mentionsGlomers(file)) {
-            throw wrongEncoding;
-          }
-          Notice.printOnce("ignored " + file + ", which is not in UTF-8");
-        }
+        addFile(sources, file, ordinal);
       }
+    }
+  }
+
+  /**
+   * Returns false, with a notice, for an unreadable file that may belong to another program. Such a
+   * file may have another syntax, be in Latin-1, or even be encrypted.
+   *
+   * @throws UserError if a file in the wrong encoding is the project's, or mentions Glomers
+   */
+  private static boolean acceptIfReadable(Path file, boolean isOfProject) {
+    try {
+      ConfigFile.read(file).parse();
+      return true;
+    } catch (UncheckedIOException | ConfigurationException | UserError e) {
+      if (e instanceof UserError && (isOfProject || mentionsGlomers(file))) {
+        throw e;
+      }
+      Notice.printOnce("ignored an unreadable file: " + e.getMessage());
+      return false;
     }
   }
 
   private static boolean mentionsGlomers(Path file) {
     try {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-      return text.replace("\0", "").toLowerCase(Locale.ROOT).contains("glomers");
+      // UTF-16 without a byte-order mark has a NUL character beside each letter.
+      String text = TextFiles.decode(Files.readAllBytes(file)).replace("\0", "");
+      return text.toLowerCase(Locale.ROOT).contains("glomers");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Adds a file that may belong to another program, and may have that program's syntax. */
-  private void addUnlessUnreadable(List<ConfigSource> sources, Path file, int ordinal) {
-    try {
-      addFile(sources, file, ordinal);
-    } catch (UncheckedIOException | ConfigurationException e) {
-      Notice.printOnce("ignored an unreadable file: " + e.getMessage());
     }
   }
 
