@@ -34,11 +34,11 @@ class PomTest {
   }
 
   @Test
-  void pomInUtf16ThatDeclaresUtf8IsRecognizedAndRejected() throws IOException {
+  void pomInUtf16ThatDeclaresUtf8IsRejected() throws IOException {
     String text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" + PROJECT;
     Path file = Files.writeString(directory.resolve(Pom.NAME), text, StandardCharsets.UTF_16);
 
-    assertThat(Pom.isOfBeanProject(file)).isTrue();
+    assertThatThrownBy(() -> Pom.isOfBeanProject(file)).isInstanceOf(UserError.class);
     assertThatThrownBy(() -> Pom.read(file))
         .isInstanceOf(UserError.class)
         .hasMessageContainingAll(Pom.NAME, "save the file as UTF-8");

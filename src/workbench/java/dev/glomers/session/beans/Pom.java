@@ -63,13 +63,17 @@ final class Pom {
     this.project = project;
   }
 
-  /** Looks only at the text, so that a project is still recognized while its POM is malformed. */
+  /**
+   * Looks only at the text, so that a project is still recognized while its POM is malformed.
+   *
+   * @throws UserError if the POM is in the wrong encoding, so that its parent is unknown
+   */
   static boolean isOfBeanProject(Path file) {
     try {
-      byte[] content = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
-      // Undeclared UTF-16 has NUL characters between its letters, which read() then reports.
-      String text = TextFiles.decode(content).replace("\0", "");
+      String text = Files.isRegularFile(file) ? TextFiles.read(file) : "";
       return OUR_PARENT.matcher(text).find() && !GLOMERS_ITSELF.matcher(text).find();
+    } catch (CharConversionException e) {
+      throw new UserError(String.valueOf(e.getMessage()));
     } catch (IOException unreadable) {
       return false;
     }
