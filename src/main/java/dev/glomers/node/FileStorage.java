@@ -19,66 +19,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * The implementation of {@link Storage} on a real disk.
  *
- * <p>For the node's synced journal, a dedicated storage thread does all blocking I/O, and posts
- * each result to the event loop as a task. Appends that queue up during one sync share the next
- * sync. A {@linkplain #temporaryJournal temporary journal} is never synced, so the event loop
- * writes it itself.
+ * <p>A dedicated storage thread does all blocking I/O, and posts each result to the event loop as a
+ * task. Appends that queue up during one sync share the next sync.
  *
  * <p>On a fatal failure the storage posts a task that throws a {@link StorageException}, which ends
  * the node. No pending or later write then succeeds.
  */
 final class FileStorage implements Storage {
   private final DataDirectory directory;
-
-  /** The engine whose temporary journal this is, or null if this is the node's synced journal. */
-  private final @Nullable String engine;
-
   private final Disk disk;
   private final Consumer<Runnable> eventLoop;
   private final BlockingQueue<PendingWrite> pendingWrites = new LinkedBlockingQueue<>();
-  private final Consumer<String> log;
   private final AtomicBoolean openCalled = new AtomicBoolean();
-
-  /** The id of the node that has opened the journal. */
-  private String node = "";
-
-  /** The open journal, or null before it is opened and after a fatal failure. */
-  private @Nullable JournalFile journal;
-
-  /** The reason for the last refused write, or null if a write has succeeded since. */
-  private @Nullable String loggedFailure;
-
-  private enum WriteMode {
-    APPEND,
-    REPLACE
-  }
 
   /** A call of {@link #append} or {@link #replace} that waits for the storage thread. */
   private record PendingWrite(
-      WriteMode mode, List<Json> records, CompletableFuture<Void> durable) {}
+      boolean replaces, List<Json> records, CompletableFuture<Void> durable) {}
 
   /**
    * Creates a storage that touches no file until it is opened.
    *
    * @param eventLoop accepts a task from any thread and runs it on the node's event loop
    */
-  FileStorage(
-      DataDirectory directory,
-      @Nullable String engine,
-      Disk disk,
-      Consumer<Runnable> eventLoop,
-      Consumer<String> log) {
+  FileStorage(DataDirectory directory, Disk disk, Consumer<Runnable> eventLoop) {
     this.directory = directory;
-    this.engine = engine;
     this.disk = disk;
     this.eventLoop = eventLoop;
-    this.log = log;
   }
 
   @Override
   public Optional<Storage> temporaryJournal(String engine) {
     return directory.keepsTemporaryJournals()
-        ? Optional.of(new FileStorage(directory, engine, new Disk.Unsynced(), eventLoop, log))
+        ? Optional.of(new TemporaryJournal(engine, new Disk.Unsynced()))
         : Optional.empty();
   }
 
@@ -87,67 +59,46 @@ final class FileStorage implements Storage {
     if (openCalled.getAndSet(true)) {
       throw new IllegalStateException("Storage.open() may be called only once");
     }
-    this.node = node;
     CompletableFuture<Void> opened = new NonBlockingFuture<>();
-    if (engine == null) {
-      EventLoop.startDaemon("storage", () -> runStorageThread(replay, opened));
-    } else {
-      try {
-        journal = directory.open(node, engine, disk, replay);
-        opened.complete(null);
-      } catch (IOException | RuntimeException e) {
-        opened.completeExceptionally(endNode(e, opened));
-      }
-    }
+    EventLoop.startDaemon("storage", () -> runStorageThread(node, replay, opened));
     return opened;
   }
 
   @Override
   public CompletionStage<Void> append(List<?> records) {
-    return submit(WriteMode.APPEND, records);
+    return submit(/* replaces= */ false, records);
   }
 
   @Override
   public CompletionStage<Void> replace(List<?> records) {
-    return submit(WriteMode.REPLACE, records);
+    return submit(/* replaces= */ true, records);
   }
 
-  private CompletionStage<Void> submit(WriteMode mode, List<?> records) {
+  private CompletionStage<Void> submit(boolean replaces, List<?> records) {
     if (!openCalled.get()) {
       throw new IllegalStateException("call Storage.open() before writing to the journal");
     }
     CompletableFuture<Void> durable = new NonBlockingFuture<>();
-    if (engine == null) {
-      pendingWrites.add(new PendingWrite(mode, records.stream().map(Json::of).toList(), durable));
-      return durable;
-    }
-    try {
-      write(mode, records);
-      durable.complete(null);
-    } catch (StorageException e) {
-      durable.completeExceptionally(e);
-    } catch (IOException e) {
-      durable.completeExceptionally(endNode(e, durable));
-    }
+    pendingWrites.add(new PendingWrite(replaces, records.stream().map(Json::of).toList(), durable));
     return durable;
   }
 
   /** Locks and replays the journal, and then commits pending writes until a fatal failure. */
-  private void runStorageThread(Consumer<Json> replay, CompletableFuture<Void> opened) {
+  private void runStorageThread(
+      String node, Consumer<Json> replay, CompletableFuture<Void> opened) {
     try {
-      journal = directory.open(node, engine, disk, replay);
+      JournalFile journal = directory.open(node, /* engine= */ null, disk, replay);
       eventLoop.accept(() -> opened.complete(null));
       while (true) {
-        commit(takeNextBatch());
+        commit(journal, takeNextBatch());
       }
     } catch (IOException | InterruptedException | RuntimeException e) {
-      endNode(e, opened);
+      endNode(node, e, opened);
     }
   }
 
   /** Makes the event loop fail a stage and end the node. Returns the failure that it will throw. */
-  private StorageException endNode(Exception cause, CompletableFuture<Void> stage) {
-    journal = null;
+  private StorageException endNode(String node, Exception cause, CompletableFuture<Void> stage) {
     StorageException failure =
         cause instanceof StorageException storageException
             ? storageException
@@ -175,39 +126,72 @@ final class FileStorage implements Storage {
   }
 
   private static boolean isAppend(@Nullable PendingWrite write) {
-    return write != null && write.mode() == WriteMode.APPEND;
+    return write != null && !write.replaces();
   }
 
   /** Writes a batch to the journal, and completes the stages of its writes on the event loop. */
-  private void commit(List<PendingWrite> batch) throws IOException {
+  private void commit(JournalFile journal, List<PendingWrite> batch) throws IOException {
     List<Json> records = batch.stream().flatMap(write -> write.records().stream()).toList();
     try {
-      write(batch.get(0).mode(), records);
+      journal.write(batch.get(0).replaces(), records);
       eventLoop.accept(() -> batch.forEach(write -> write.durable().complete(null)));
     } catch (StorageException.Full e) {
       eventLoop.accept(() -> batch.forEach(write -> write.durable().completeExceptionally(e)));
     }
   }
 
-  /** Writes records to the journal. If the disk refuses them for a new reason, logs that reason. */
-  private void write(WriteMode mode, List<?> records) throws IOException {
-    if (journal == null) {
-      throw new StorageException("the journal has failed");
+  /** A journal that is never synced, so that the event loop can do its I/O without a thread. */
+  final class TemporaryJournal implements Storage {
+    private final String engine;
+    private final Disk unsyncedDisk;
+    private String node = "";
+
+    /** The open journal, or null before it is opened and after a fatal failure. */
+    private @Nullable JournalFile journal;
+
+    TemporaryJournal(String engine, Disk unsyncedDisk) {
+      this.engine = engine;
+      this.unsyncedDisk = unsyncedDisk;
     }
-    try {
-      if (mode == WriteMode.REPLACE) {
-        journal.replace(records);
-      } else if (!records.isEmpty()) {
-        journal.append(records);
+
+    @Override
+    public CompletionStage<Void> open(String node, Consumer<Json> replay) {
+      this.node = node;
+      CompletableFuture<Void> opened = new NonBlockingFuture<>();
+      try {
+        journal = directory.open(node, engine, unsyncedDisk, replay);
+        opened.complete(null);
+      } catch (IOException | RuntimeException e) {
+        opened.completeExceptionally(endNode(node, e, opened));
       }
-      loggedFailure = null;
-    } catch (StorageException.Full e) {
-      String reason = String.valueOf(e.getMessage());
-      if (!reason.equals(loggedFailure)) {
-        log.accept(reason);
-        loggedFailure = reason;
+      return opened;
+    }
+
+    @Override
+    public CompletionStage<Void> append(List<?> records) {
+      return write(/* replaces= */ false, records);
+    }
+
+    @Override
+    public CompletionStage<Void> replace(List<?> records) {
+      return write(/* replaces= */ true, records);
+    }
+
+    private CompletionStage<Void> write(boolean replaces, List<?> records) {
+      CompletableFuture<Void> written = new NonBlockingFuture<>();
+      try {
+        if (journal == null) {
+          throw new StorageException("the journal is not open");
+        }
+        journal.write(replaces, records);
+        written.complete(null);
+      } catch (StorageException e) {
+        written.completeExceptionally(e);
+      } catch (IOException e) {
+        journal = null;
+        written.completeExceptionally(endNode(node, e, written));
       }
-      throw e;
+      return written;
     }
   }
 }

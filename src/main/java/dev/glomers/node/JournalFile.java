@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open journal file, with blocking methods that write records in the {@link JournalFormat}. The
@@ -40,6 +41,7 @@ final class JournalFile {
   private final Path stagingPath;
 
   private final byte[] headerLine;
+  private final Consumer<String> log;
 
   /** Collects encoded records, so that many small records need only one system call. */
   private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BUFFER_SIZE);
@@ -55,19 +57,23 @@ final class JournalFile {
   /** The file offset just after the last record, where the next append begins. */
   private long endOffset;
 
+  /** The reason for the last refused write, or null if a write has succeeded since. */
+  private @Nullable String loggedFailure;
+
   /**
    * Opens a journal, replays its records and truncates a torn last write. All replayed records are
    * durable when this constructor returns. A missing journal is created atomically, so a file
    * without a complete header line always counts as damaged.
    *
    * @param log receives a line before every truncation, because damage to a synced last write can
-   *     look like a torn write
+   *     look like a torn write. It also receives the reason for a refused {@link #write}.
    * @throws StorageException if {@link JournalReader#replay} rejects the file
    */
   JournalFile(Disk disk, Path path, String challenge, Consumer<Json> replay, Consumer<String> log)
       throws IOException {
     this.disk = disk;
     this.path = path;
+    this.log = log;
     this.headerLine = JournalFormat.headerLine(challenge);
     this.stagingPath = path.resolveSibling(path.getFileName() + ".new");
     Files.deleteIfExists(stagingPath);
@@ -85,6 +91,25 @@ final class JournalFile {
     // records may exist only in the page cache.
     disk.sync(file);
     syncDirectory();
+  }
+
+  /** Appends or replaces records. If the disk refuses them for a new reason, logs that reason. */
+  void write(boolean replaces, List<?> records) throws IOException {
+    try {
+      if (replaces) {
+        replace(records);
+      } else if (!records.isEmpty()) {
+        append(records);
+      }
+      loggedFailure = null;
+    } catch (StorageException.Full e) {
+      String reason = String.valueOf(e.getMessage());
+      if (!reason.equals(loggedFailure)) {
+        log.accept(reason);
+        loggedFailure = reason;
+      }
+      throw e;
+    }
   }
 
   /** Appends records and syncs them. If the append fails, its records are removed from the file. */

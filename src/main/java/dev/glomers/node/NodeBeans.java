@@ -57,11 +57,6 @@ final class NodeBeans {
   @Produces
   @Singleton
   Storage storage(DataDirectory directory, RealScheduler scheduler) {
-    return new FileStorage(
-        directory,
-        /* engine= */ null,
-        new Disk(),
-        task -> scheduler.after(Duration.ZERO, task),
-        System.err::println);
+    return new FileStorage(directory, new Disk(), task -> scheduler.after(Duration.ZERO, task));
   }
 }

@@ -51,7 +51,7 @@ class FileStorageTest {
     DataDirectory data =
         new DataDirectory(
             Optional.of(path.toString()), "kafka", TemporaryDirectories::ofSystem, log::add);
-    return new FileStorage(data, /* engine= */ null, storageDisk, postedTasks::add, log::add);
+    return new FileStorage(data, storageDisk, postedTasks::add);
   }
 
   /** Acts as the event loop: runs the tasks that the storage posts until the stage is done. */

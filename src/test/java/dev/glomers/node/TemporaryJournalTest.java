@@ -38,7 +38,7 @@ class TemporaryJournalTest {
 
   private FileStorage start(Reason reason, Optional<String> dataDirectory, Path temporary) {
     DataDirectory directory = init(reason, dataDirectory, temporary);
-    return new FileStorage(directory, /* engine= */ null, disk, postedTasks::add, log::add);
+    return new FileStorage(directory, disk, postedTasks::add);
   }
 
   private FileStorage startInDataDirectory(Reason reason) {
@@ -133,7 +133,8 @@ class TemporaryJournalTest {
   @Test
   void fullDiskRefusesWritesAndIsLoggedOnce() throws IOException {
     DataDirectory directory = init(Reason.NEW_TEST, Optional.empty(), root);
-    Storage journal = new FileStorage(directory, "gossip", disk, postedTasks::add, log::add);
+    Storage journal =
+        new FileStorage(directory, disk, postedTasks::add).new TemporaryJournal("gossip", disk);
     journal.open("n1", replayed::add);
 
     disk.maxFileSize = 0;
