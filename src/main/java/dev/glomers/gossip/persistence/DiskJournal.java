@@ -48,7 +48,6 @@ public final class DiskJournal implements Persister {
   private final Durability durability;
   private final GroupCommit groupCommit;
   private final Replica replica;
-  private final IntConsumer markDurable;
 
   /** The incarnation of the last start marker that this process has written, if any. */
   private String markedIncarnation = "";
@@ -74,7 +73,6 @@ public final class DiskJournal implements Persister {
     groupCommit = new GroupCommit(storage, scheduler, () -> prepareWrite(onDurable));
     this.size = size;
     this.replica = replica;
-    markDurable = replica::markDurable;
     writtenCount = replica.arrivalCount();
   }
 
@@ -136,9 +134,16 @@ public final class DiskJournal implements Persister {
     }
   }
 
-  /** Marks the new arrivals as durable if the temporary journal accepts them. */
+  /**
+   * Marks the new arrivals as durable if the temporary journal accepts them.
+   *
+   * <p>This write bypasses the group commit, which would call {@code onDurable} from within {@link
+   * #persist}. That callback notifies the application and completes its stages, so it would reenter
+   * an application that adds an item while it applies another. The group commit would also delay
+   * any write until the callback has returned, so a read could show an item that a kill then loses.
+   */
   private void writeAtOnce() {
-    GroupCommit.Changes changes = prepareWrite(markDurable);
+    GroupCommit.Changes changes = prepareWrite(replica::markDurable);
     CompletionStage<Void> write =
         changes.replace() ? storage.replace(changes.records()) : storage.append(changes.records());
     if (!write.toCompletableFuture().isCompletedExceptionally()) {
