@@ -47,6 +47,11 @@ import org.jspecify.annotations.Nullable;
  * <p>On the virtual clock, the same test, nodes and seed always give the same run. A simulation is
  * immutable: methods such as {@link #healing} return a modified copy, and several threads can run
  * different seeds at the same time.
+ *
+ * <p>A program can rely on these methods, which come first in the source: {@link #of(Part,
+ * OfficialTest)}, {@link #of(OfficialTest, NodeFactory)}, {@link #healing}, {@link #recovering},
+ * {@link #withoutWrapAround}, {@link #killing} and {@link #run(long)}. The others are public only
+ * because Glomers' own commands call them from other packages.
  */
 public final class Simulation {
   private final OfficialTest test;
@@ -113,11 +118,6 @@ public final class Simulation {
         .modifiedCopy(copy -> copy.part = Wiring.partOf(nodes));
   }
 
-  /** Creates a simulation with a platform's nodes and clock, such as processes in real time. */
-  public static Simulation of(OfficialTest test, Platform platform) {
-    return new Simulation(test, platform);
-  }
-
   /** Returns a copy in which the faults end, at the time limit, only for the selected nodes. */
   public Simulation healing(Heal nodes) {
     return withOption(TestOption.HEAL, nodes.toString());
@@ -143,6 +143,26 @@ public final class Simulation {
   /** Returns a copy in which the {@code kill} fault kills only the selected nodes. */
   public Simulation killing(Victims victims) {
     return withOption(TestOption.VICTIMS, victims.toString());
+  }
+
+  /**
+   * Runs the test with one seed, and returns the result of all checks. If an endless loop of
+   * messages or timers keeps Java nodes from reaching the time limit, the run ends with the anomaly
+   * {@code storm}.
+   *
+   * @throws java.util.concurrent.CancellationException if the calling thread is interrupted
+   * @throws dev.glomers.simulation.world.CannotSimulateException if the run has no verdict, because
+   *     the nodes use something that the simulator does not control, such as another thread
+   */
+  public Run run(long seed) {
+    return run(seed, Trace.NONE);
+  }
+
+  // The API ends here. The other public methods are internal, and may change in any release.
+
+  /** Creates a simulation with a platform's nodes and clock, such as processes in real time. */
+  public static Simulation of(OfficialTest test, Platform platform) {
+    return new Simulation(test, platform);
   }
 
   /**
@@ -284,19 +304,6 @@ public final class Simulation {
   /** Returns the settings of the test, such as its workload, cluster size and faults. */
   public OfficialTest test() {
     return test;
-  }
-
-  /**
-   * Runs the test with one seed, and returns the result of all checks. If an endless loop of
-   * messages or timers keeps Java nodes from reaching the time limit, the run ends with the anomaly
-   * {@code storm}.
-   *
-   * @throws java.util.concurrent.CancellationException if the calling thread is interrupted
-   * @throws dev.glomers.simulation.world.CannotSimulateException if the run has no verdict, because
-   *     the nodes use something that the simulator does not control, such as another thread
-   */
-  public Run run(long seed) {
-    return run(seed, Trace.NONE);
   }
 
   /** Runs the test with one seed, and reports every event to a trace as it happens. */
