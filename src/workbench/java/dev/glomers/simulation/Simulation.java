@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -66,28 +65,13 @@ public final class Simulation {
   private @Nullable Part part;
 
   private boolean recordsCoverage;
-  private boolean recordsOrigins;
-  private LongPredicate isDetailedAt = timeNanos -> true;
-  private boolean continuesAfterBrokenInvariant;
   private List<Intervention> interventions = List.of();
 
   /** Is given, at the start of each run, a callback that applies interventions to that run. */
   private Consumer<Consumer<Intervention>> director = unused -> {};
 
-  private OptionalLong stopTimeNanos = OptionalLong.empty();
-
-  /** How long the final operations may take before the clients start no more. */
-  private OptionalLong finalOperationsLimitNanos = OptionalLong.empty();
-
-  private long mainPhaseLimitNanos = Long.MAX_VALUE;
-
-  private OptionalLong maxEventsPerSecond = OptionalLong.empty();
-
-  private boolean provokesWeaknesses;
-  private boolean isProbe;
-
-  /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
-  private @Nullable Predicate<String> endsRunEarly;
+  /** Applies the remaining options to each run. */
+  private Consumer<Execution> setUp = execution -> {};
 
   private Simulation(OfficialTest test, Platform platform) {
     FaultOptions.validate(test, platform.faults());
@@ -179,7 +163,7 @@ public final class Simulation {
    * Trace#writes}. That makes a run slower, but never changes it.
    */
   public Simulation withOrigins() {
-    return modifiedCopy(copy -> copy.recordsOrigins = true);
+    return withDetailsOnlyAt(timeNanos -> true);
   }
 
   /**
@@ -188,7 +172,7 @@ public final class Simulation {
    * each message, which costs little.
    */
   public Simulation withDetailsOnlyAt(LongPredicate times) {
-    return withOrigins().modifiedCopy(copy -> copy.isDetailedAt = times);
+    return withSetUp(execution -> execution.recordOrigins(times));
   }
 
   /**
@@ -196,7 +180,7 @@ public final class Simulation {
    * has that anomaly, and also shows whether the clients notice the bug.
    */
   public Simulation continuingAfterBrokenInvariant() {
-    return modifiedCopy(copy -> copy.continuesAfterBrokenInvariant = true);
+    return withSetUp(Execution::continueAfterBrokenInvariant);
   }
 
   /**
@@ -224,12 +208,12 @@ public final class Simulation {
 
   /** Returns a copy whose runs stop after all events up to and including the given time. */
   public Simulation until(long timeNanos) {
-    return modifiedCopy(copy -> copy.stopTimeNanos = OptionalLong.of(timeNanos));
+    return withSetUp(execution -> execution.stopAfter(timeNanos));
   }
 
   /** Returns a copy whose main phase is cut short, even to less than a second. */
   public Simulation limitingMainPhase(Duration limit) {
-    return modifiedCopy(copy -> copy.mainPhaseLimitNanos = limit.toNanos());
+    return withSetUp(execution -> execution.limitMainPhase(limit.toNanos()));
   }
 
   /**
@@ -237,7 +221,7 @@ public final class Simulation {
    * is slow may then have anomalies.
    */
   public Simulation limitingFinalOperations(Duration limit) {
-    return modifiedCopy(copy -> copy.finalOperationsLimitNanos = OptionalLong.of(limit.toNanos()));
+    return withSetUp(execution -> execution.limitFinalOperations(limit.toNanos()));
   }
 
   /**
@@ -245,7 +229,7 @@ public final class Simulation {
    * between servers, or more events in Java nodes, than a limit. This can stop correct nodes too.
    */
   public Simulation limitingEventsPerSecond(int limit) {
-    return modifiedCopy(copy -> copy.maxEventsPerSecond = OptionalLong.of(limit));
+    return withSetUp(execution -> execution.limitEventsPerSecond(limit));
   }
 
   /**
@@ -253,7 +237,7 @@ public final class Simulation {
    * lower offset. No command can repeat such a run, so this suits real processes.
    */
   public Simulation provokingWeaknesses() {
-    return modifiedCopy(copy -> copy.provokesWeaknesses = true);
+    return withSetUp(Execution::provokeWeaknesses);
   }
 
   /**
@@ -261,7 +245,7 @@ public final class Simulation {
    * other request, so such an exit is no failure that the platform would have to vouch for.
    */
   public Simulation probing() {
-    return modifiedCopy(copy -> copy.isProbe = true);
+    return withSetUp(execution -> execution.isProbe = true);
   }
 
   /**
@@ -273,7 +257,7 @@ public final class Simulation {
    * @param isFatalKind selects the kinds of anomalies that end the run once they are certain
    */
   public Simulation endingEarly(Predicate<String> isFatalKind) {
-    return modifiedCopy(copy -> copy.endsRunEarly = isFatalKind);
+    return withSetUp(execution -> execution.endEarlyOn(isFatalKind));
   }
 
   /**
@@ -347,24 +331,8 @@ public final class Simulation {
   private Execution prepare(long seed, Trace trace) {
     CoverageTracker coverage = new CoverageTracker(recordsCoverage);
     Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
-    // Events with equal times run in the order of scheduling, so the stop has to come first.
-    stopTimeNanos.ifPresent(execution::stopAfter);
-    execution.limitMainPhase(mainPhaseLimitNanos);
-    finalOperationsLimitNanos.ifPresent(execution::limitFinalOperations);
-    maxEventsPerSecond.ifPresent(execution::limitEventsPerSecond);
-    execution.isProbe = isProbe;
-    if (provokesWeaknesses) {
-      execution.provokeWeaknesses();
-    }
-    if (recordsOrigins) {
-      execution.recordOrigins(isDetailedAt);
-    }
-    if (continuesAfterBrokenInvariant) {
-      execution.continueAfterBrokenInvariant();
-    }
-    if (endsRunEarly != null) {
-      execution.endEarlyOn(endsRunEarly);
-    }
+    // Events with equal times run in the order of scheduling, so a stop has to come first.
+    setUp.accept(execution);
     interventions.forEach(execution::schedule);
     director.accept(execution::interveneNow);
     return execution;
@@ -385,6 +353,10 @@ public final class Simulation {
     return copyWith(test.but().with(option, value).build());
   }
 
+  private Simulation withSetUp(Consumer<Execution> step) {
+    return modifiedCopy(copy -> copy.setUp = setUp.andThen(step));
+  }
+
   private Simulation modifiedCopy(Consumer<Simulation> modification) {
     Simulation copy = copyWith(test);
     modification.accept(copy);
@@ -396,18 +368,9 @@ public final class Simulation {
     copy.extraConsistencyModels = extraConsistencyModels;
     copy.part = part;
     copy.recordsCoverage = recordsCoverage;
-    copy.recordsOrigins = recordsOrigins;
-    copy.isDetailedAt = isDetailedAt;
-    copy.continuesAfterBrokenInvariant = continuesAfterBrokenInvariant;
     copy.interventions = interventions;
     copy.director = director;
-    copy.stopTimeNanos = stopTimeNanos;
-    copy.mainPhaseLimitNanos = mainPhaseLimitNanos;
-    copy.finalOperationsLimitNanos = finalOperationsLimitNanos;
-    copy.maxEventsPerSecond = maxEventsPerSecond;
-    copy.provokesWeaknesses = provokesWeaknesses;
-    copy.isProbe = isProbe;
-    copy.endsRunEarly = endsRunEarly;
+    copy.setUp = setUp;
     return copy;
   }
 }
