@@ -278,7 +278,7 @@ public final class ProcessSession {
               ? reproduceInSimulator(failure, budget.dividedBy(failures.size()))
               : Optional.empty();
       if (shrunk.isEmpty() && canVary && mayShrink && failure.isWorthShrinking()) {
-        shrunk = failure.shrink(budget);
+        shrunk = failure.shrink(budget, ProcessShrinker::search);
         mayShrink = false;
       }
       Explanation whole = failure.explanation().withSourceText(SourceFiles::read);

@@ -31,6 +31,11 @@ import java.util.Optional;
 record ShrinkableFailure(
     TestCase testCase, NodesUnderTest.Real nodes, Run run, Explanation explanation) {
 
+  /** Stands for {@link ProcessShrinker#search}, which a test replaces to avoid the real clock. */
+  interface Search {
+    Confirmation run(ProcessShrinker shrinker, long seed, Duration budget) throws IOException;
+  }
+
   /**
    * The shrinker compares explanations, so its runs end as this run did. They go on past other
    * kinds of anomalies, which may appear before the kind that the shrinker looks for.
@@ -51,17 +56,20 @@ record ShrinkableFailure(
         && !explanation.headline().isCause();
   }
 
-  /** Searches for a smaller test that fails in the same way, and returns the report on it. */
-  Optional<FailureReport> shrink(Duration budget) throws IOException {
+  /**
+   * Searches for a smaller test that fails in the same way, and returns the report on it. The
+   * experiment on {@link Interference} does not count against the budget, because its few seconds
+   * would use up a short budget.
+   */
+  Optional<FailureReport> shrink(Duration budget, Search search) throws IOException {
     Confirmation confirmation;
     try (Progress progress = Progress.start(testCase.name())) {
       progress.show(
           "shrinking for about %d s (--shrink 0s skips this)".formatted(budget.toSeconds()));
       TestRunner program = nodes.runner(this::endLikeThisRun, StderrFilter.NONE);
       try (TestPool pool = new TestPool(new Interference(nodes, testCase.test()).exists())) {
-        confirmation =
-            new ProcessShrinker(program, testCase.test(), explanation, pool)
-                .search(run.seed(), budget);
+        ProcessShrinker shrinker = new ProcessShrinker(program, testCase.test(), explanation, pool);
+        confirmation = search.run(shrinker, run.seed(), budget);
       }
     }
     List<Reproduction> reproductions = confirmation.failures();
