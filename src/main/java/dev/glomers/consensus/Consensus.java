@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * The Raft consensus algorithm, as a service that a challenge injects to run a replicated state
@@ -202,9 +203,12 @@ public final class Consensus {
                 () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage()));
           }
         });
+    Consumer<Json> checkCommand =
+        machine instanceof StateMachine typedMachine ? typedMachine::requireHandler : command -> {};
     // The start is deferred, because a node must reply to init before it sends anything.
     Deferred.forward(
-        Deferred.start(scheduler, () -> state.recover(cluster.self()).thenApply(unused -> raft)),
+        Deferred.start(
+            scheduler, () -> state.recover(cluster.self(), checkCommand).thenApply(unused -> raft)),
         recovered);
     return agreement;
   }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.Tuple;
+import dev.glomers.runtime.StorageException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -23,7 +24,7 @@ import java.util.function.BiFunction;
  *
  * <p>The Raft log stores each command with its {@linkplain MessageType type}, so two records with
  * the same components are never confused. A record must therefore keep its name for as long as a
- * journal holds its commands.
+ * journal holds its commands. A node refuses to recover from a journal with any other command.
  */
 public final class StateMachine implements BiFunction<Map<Json, Json>, Json, Record> {
   private final Map<String, BiFunction<Map<Json, Json>, Json, Record>> handlers = new HashMap<>();
@@ -54,6 +55,17 @@ public final class StateMachine implements BiFunction<Map<Json, Json>, Json, Rec
       throw new IllegalArgumentException("StateMachine.on has registered no handler for " + type);
     }
     return new TypedCommand(type, Json.of(command));
+  }
+
+  /** Refuses a command from the journal that has no handler, because its effect would be lost. */
+  void requireHandler(Json logged) {
+    String type = logged.as(TypedCommand.class).type();
+    if (!handlers.containsKey(type)) {
+      throw new StorageException(
+          ("the journal holds the command %s, for which StateMachine.on has registered no handler;"
+                  + " if you have renamed or removed its record, restore the record")
+              .formatted(type));
+    }
   }
 
   /** The engine calls this method with each committed command. */

@@ -262,7 +262,7 @@ class RaftTest {
     Raft server =
         new Raft(
             cluster, new RecordingBus(), scheduler, initialState, agreement, noBatching, TERMS);
-    initialState.recover("n1").thenRun(server::start);
+    initialState.recover("n1", command -> {}).thenRun(server::start);
     return server;
   }
 

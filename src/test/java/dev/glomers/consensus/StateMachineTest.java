@@ -14,12 +14,17 @@ import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.TestReply;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests a lock whose two commands have the same components. */
 class StateMachineTest {
+  /** The machine that a node gets when it starts. */
+  private StateMachine machine =
+      new StateMachine().on(Acquire.class, Lock::acquire).on(Release.class, Lock::release);
+
   private final TestCluster<Lock> cluster =
-      new TestCluster<>(3, Configs.consensus(Map.of()).andThen(Lock::new));
+      new TestCluster<>(3, Configs.consensus(Map.of()).andThen(raft -> new Lock(raft, machine)));
 
   private record Acquire(String lock) {}
 
@@ -36,12 +41,12 @@ class StateMachineTest {
 
   private static final class Lock implements Challenge {
     private final Consensus consensus;
-    private final StateMachine machine =
-        new StateMachine().on(Acquire.class, Lock::acquire).on(Release.class, Lock::release);
+    private final StateMachine machine;
     private Agreement<Record> raft;
 
-    Lock(Consensus consensus) {
+    Lock(Consensus consensus, StateMachine machine) {
       this.consensus = consensus;
+      this.machine = machine;
     }
 
     @Override
@@ -69,6 +74,12 @@ class StateMachineTest {
     return reply;
   }
 
+  private void restartAllNodes() {
+    for (int node = 0; node < 3; node++) {
+      cluster.node(node).restart();
+    }
+  }
+
   @Test
   void eachCommandReachesItsOwnHandlerAlsoAfterARestart() {
     String acquire = "{'type':'acquire','lock':'a'}";
@@ -76,12 +87,28 @@ class StateMachineTest {
     assertThat(call(1, acquire).error()).isEqualTo(ErrorCode.PRECONDITION_FAILED.code());
     assertThat(call(2, "{'type':'release','lock':'a'}").body(ReleaseOk.class).wasHeld()).isTrue();
 
-    for (int node = 0; node < 3; node++) {
-      cluster.node(node).restart();
-    }
+    restartAllNodes();
 
     assertThat(call(1, acquire).body(AcquireOk.class)).isEqualTo(new AcquireOk());
     assertThat(cluster.logged()).isEmpty();
+  }
+
+  @Test
+  void journalWithACommandThatHasLostItsHandlerIsRefusedAndKept() {
+    assertThat(call(0, "{'type':'acquire','lock':'a'}").isOk()).isTrue();
+    StateMachine complete = machine;
+
+    machine = new StateMachine().on(Release.class, Lock::release);
+    restartAllNodes();
+    CompletableFuture<Record> refused =
+        cluster.node(0).challenge().raft.submit(new Release("a")).toCompletableFuture();
+    cluster.run(Duration.ofSeconds(5));
+    assertThatThrownBy(() -> refused.getNow(null))
+        .hasMessageContainingAll("the command acquire", "no handler");
+
+    machine = complete;
+    restartAllNodes();
+    assertThat(call(0, "{'type':'release','lock':'a'}").body(ReleaseOk.class).wasHeld()).isTrue();
   }
 
   @Test
@@ -93,7 +120,6 @@ class StateMachineTest {
 
   @Test
   void twoCommandsCannotShareAType() {
-    StateMachine machine = cluster.node(0).challenge().machine;
     assertThatThrownBy(() -> machine.on(ReleaseBody.class, (state, command) -> new AcquireOk()))
         .hasMessage("the command release already has a handler");
   }
