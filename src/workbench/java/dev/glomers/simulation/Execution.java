@@ -1,8 +1,6 @@
 package dev.glomers.simulation;
 
 import dev.glomers.history.Anomaly;
-import dev.glomers.history.Evidence;
-import dev.glomers.history.Operation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
@@ -98,6 +96,9 @@ final class Execution {
   /** Whether the run is {@linkplain Simulation#probing a probe}, which gives no verdict. */
   boolean isProbe;
 
+  /** Whether the nodes are {@linkplain Simulation#knowingOfLoop known to loop}. */
+  boolean hasKnownLoop;
+
   /** The interventions whose times count from the start of the main phase. */
   private final List<Intervention> deferredInterventions = new ArrayList<>();
 
@@ -132,20 +133,29 @@ final class Execution {
     interventions = new InterventionRunner(world, servers, clients);
     checker = new RunChecker(test, world, servers, clients, interventions);
     healedNodes = Heal.of(test).drawNodes(world.nodeIds(), random.of("core"));
-    world.onEndlessLoop(this::abortUnlessFaultsExplainLoop);
+    world.onEndlessLoop(this::abortIfLoopCausedTimeout);
   }
 
-  /** Ends a run whose nodes are in an endless loop. After a fault, the usual checks decide. */
-  private void abortUnlessFaultsExplainLoop() {
+  private void abortIfLoopCausedTimeout() {
+    Optional<Anomaly> timeout = findTimeoutInLoop();
+    if (timeout.isPresent()) {
+      throw new Violation(timeout.get());
+    }
+  }
+
+  /**
+   * Judges nodes that pass messages on in an endless loop. Without a fault, only the loop can have
+   * kept a client waiting. After a fault, the usual checks decide.
+   */
+  private Optional<Anomaly> findTimeoutInLoop() {
     if (!nemesis.occurrences().isEmpty() || interventions.appliedAny() || isNetworkSlow()) {
-      return;
+      return Optional.empty();
     }
-    for (Operation operation : clients.history().operations()) {
-      if (operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash()) {
-        Evidence evidence = new FailedOperation.InEndlessLoop(operation);
-        throw new Violation(CommonAnomalies.UNANSWERED.toAnomaly(evidence));
-      }
-    }
+    return clients.history().operations().stream()
+        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash())
+        .findFirst()
+        .map(FailedOperation.InEndlessLoop::new)
+        .map(CommonAnomalies.UNANSWERED::toAnomaly);
   }
 
   /** Makes the run stop once all events up to and including the given time have run. */
@@ -232,7 +242,7 @@ final class Execution {
       if (!run.valid()) {
         servers.requestThreadDumps();
       }
-      return run;
+      return hasKnownLoop ? findTimeoutInLoop().map(run::with).orElse(run) : run;
     } finally {
       servers.close();
     }

@@ -249,6 +249,14 @@ public final class Simulation {
   }
 
   /**
+   * Returns a copy for nodes that an earlier run has shown to pass messages on without a pause. A
+   * timeout that no fault explains is then the anomaly {@code unanswered}.
+   */
+  public Simulation knowingOfLoop() {
+    return withSetUp(execution -> execution.hasKnownLoop = true);
+  }
+
+  /**
    * Returns a copy whose runs end soon after a violation is certain, which means that no
    * continuation of the run could be valid. The clients then start no more operations, and the
    * nodes get one more second to finish their work. Such a run is checked for safety only, and

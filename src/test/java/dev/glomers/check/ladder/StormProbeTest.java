@@ -33,12 +33,14 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.workload.evidence.FailedOperation.InEndlessLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -173,6 +175,27 @@ class StormProbeTest {
               CannotSimulateException.class,
               notice -> assertThat(notice.reason()).contains("forwarded", "further timers"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3b, true, true", "3b, false, false", "3c, true, false"})
+  void timeoutIsBlamedOnAKnownLoopOnlyWithoutFaults(
+      String part, boolean hasKnownLoop, boolean isBlamed) {
+    OfficialTest test = Parts.find().get(part).tests().get(0).but().timeLimit(1).build();
+    Simulation silent =
+        Simulation.of(
+            test,
+            node ->
+                (cluster, on) -> {
+                  on.request(Topology.class, request -> new TopologyOk());
+                  on.request(Read.class, request -> new ReadOk(List.of()));
+                  on.request(Broadcast.class, request -> new CompletableFuture<BroadcastOk>());
+                });
+
+    Run run = (hasKnownLoop ? silent.knowingOfLoop() : silent).run(1);
+
+    assertThat(run.anomalies().stream().anyMatch(each -> each.evidence() instanceof InEndlessLoop))
+        .isEqualTo(isBlamed);
   }
 
   /** Starts another repeating timer whenever a timer fires. */

@@ -33,11 +33,6 @@ class ShrinkableFailureTest {
     }
 
     @Override
-    public boolean exitsWithoutInput() {
-      return false;
-    }
-
-    @Override
     public Optional<String> buildHash() {
       return Optional.empty();
     }

@@ -28,10 +28,11 @@
  *       else of the nearest later part. If parts still have none, the first of them gets a program
  *       whose probe could not run, so that the part's test shows the cause.
  *   <li><b>Rivals</b> are the challenge's programs that are no pick of any of its parts. If the
- *       pick's path names the part, a rival's path must name it too. If not, a rival's path must name
- *       no part, or the same part as the pick's. A program whose path names no challenge counts if
- *       its source mentions the challenge's requests. If a borrowed pick fails, the picks of later
- *       parts are rivals too. The part has a verdict only if all tests give the same exit status.
+ *       pick's path names the part, a rival's path must name it too. If not, a rival's path must
+ *       name no part, or the same part as the pick's. A program whose path names no challenge
+ *       counts if its source mentions the challenge's requests. If a borrowed pick fails, the picks
+ *       of later parts are rivals too. The part has a verdict only if all tests give the same exit
+ *       status.
  *   <li><b>A pick that fails</b>, and a rival that disagrees, get a probe too. If such a program
  *       answers only a challenge that has no program, it is misnamed, and moves to that challenge.
  *   <li><b>A script has a dry run</b> in a copy of the project before it first runs. If it changes

@@ -29,8 +29,6 @@ import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.workload.catalog.AnomalyKinds;
-import dev.glomers.workload.evidence.CommonAnomalies;
-import dev.glomers.workload.evidence.FailedOperation;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -308,25 +306,17 @@ final class TrialRunner implements AutoCloseable {
 
   private Run simulate(Trial trial, Trace trace, boolean mayEndEarly) {
     OfficialTest test = trial.test();
-    if (busyLoop.isPresent()) {
-      test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
-    }
-    Simulation simulation = simulationOf(test).limitingEventsPerSecond(stormLimit(trial));
+    Simulation simulation =
+        busyLoop.isEmpty()
+            ? simulationOf(test)
+            : simulationOf(test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build())
+                .knowingOfLoop();
     if (mayEndEarly) {
       simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
     }
-    Run run = simulation.run(trial.seed(), Trace.all(trace, newPollingGuard()));
-    if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
-      return run;
-    }
-    // Without a fault, only the loop can have kept a client waiting.
-    return run.history().orElseThrow().operations().stream()
-        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash())
-        .findFirst()
-        .map(FailedOperation.InEndlessLoop::new)
-        .map(CommonAnomalies.UNANSWERED::toAnomaly)
-        .map(run::with)
-        .orElse(run);
+    return simulation
+        .limitingEventsPerSecond(stormLimit(trial))
+        .run(trial.seed(), Trace.all(trace, newPollingGuard()));
   }
 
   /** A node that polls is slow to simulate, so real processes take over if they can. */
