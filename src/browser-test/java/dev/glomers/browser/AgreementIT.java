@@ -4,11 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
-import dev.glomers.Requires;
-import dev.glomers.Tool;
 import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,12 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,38 +28,22 @@ import org.junit.jupiter.params.provider.ValueSource;
  * their commands repeat their runs, and they claim nothing that did not happen.
  */
 @Tag("long")
-@Requires(Tool.CHROMIUM)
+@ExtendWith(BrowserExtension.class)
 class AgreementIT {
   private static final String SHORT_RUN = "part=3c&v=5&rate=10&nemesis=none&time-limit=4";
 
-  private static Playwright driver;
-  private static Browser chromium;
-
-  private Tab tab;
+  private final Tab tab;
   private final List<Process> processes = new ArrayList<>();
   @TempDir Path directory;
 
-  @BeforeAll
-  static void launchBrowser() {
-    driver = Tab.startPlaywright();
-    chromium = Tab.launchChromium(driver);
-  }
-
-  @AfterAll
-  static void closeBrowser() {
-    driver.close();
-  }
-
-  @BeforeEach
-  void openTab() {
-    tab = new Tab(chromium);
+  AgreementIT(Tab tab) {
+    this.tab = tab;
   }
 
   @AfterEach
-  void stopProcessesAndCloseTab() {
+  void stopProcesses() {
     processes.forEach(Process::destroy);
     processes.forEach(process -> process.onExit().join());
-    tab.close();
   }
 
   @Test

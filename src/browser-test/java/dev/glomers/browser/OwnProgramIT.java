@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Playwright;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
@@ -14,9 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -25,32 +24,24 @@ import org.junit.jupiter.api.io.TempDir;
  * program has run: only our solutions are valid.
  */
 @Tag("long")
-@Requires(Tool.CHROMIUM)
+@ExtendWith(BrowserExtension.class)
 class OwnProgramIT {
   private static final String CURRENT_TAB = "#solutions [aria-current=true]";
   private static final String ECHO_CARD = "#parts .card:has-text('1-echo')";
 
   private final List<Process> processes = new ArrayList<>();
-  private Playwright driver;
-  private Tab tab;
+  private final Tab tab;
   @TempDir Path project;
   @TempDir Path mavenRepository;
 
-  @BeforeEach
-  void openTab() {
-    driver = Tab.startPlaywright();
-    tab = new Tab(Tab.launchChromium(driver));
+  OwnProgramIT(Tab tab) {
+    this.tab = tab;
   }
 
   @AfterEach
-  void stopProcessesAndBrowser() {
+  void stopProcesses() {
     processes.forEach(Process::destroy);
     processes.forEach(process -> process.onExit().join());
-    try {
-      tab.close();
-    } finally {
-      driver.close();
-    }
   }
 
   @Test

@@ -5,30 +5,27 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.browser.BrowserExtension.In;
 import dev.glomers.part.FixedTuning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** End-to-end tests that operate the visualizer in a real browser, with mouse and keyboard. */
-@Requires(Tool.CHROMIUM)
+@ExtendWith(BrowserExtension.class)
 class PageIT {
   /** Address options for a short run without faults. */
   private static final String NO_FAULTS = "&v=2&rate=10&latency=60&nemesis=none&time-limit=4";
@@ -38,33 +35,17 @@ class PageIT {
 
   private static final Path RELEASED = Path.of("src/test/resources/released/bb1b943");
 
-  private static Playwright driver;
-  private static Browser chromium;
-
-  private Tab tab;
+  private final Tab tab;
   private final List<Process> processes = new ArrayList<>();
   @TempDir Path directory;
 
-  @BeforeAll
-  static void launchBrowser() {
-    driver = Tab.startPlaywright();
-    chromium = Tab.launchChromium(driver);
-  }
-
-  @AfterAll
-  static void closeBrowser() {
-    driver.close();
-  }
-
-  @BeforeEach
-  void openTab() {
-    tab = new Tab(chromium);
+  PageIT(Tab tab) {
+    this.tab = tab;
   }
 
   @AfterEach
-  void stopProcessesAndCloseTab() {
+  void stopProcesses() {
     processes.forEach(Process::destroy);
-    tab.close();
   }
 
   @Test
@@ -132,15 +113,13 @@ class PageIT {
   }
 
   @Test
-  @Requires(Tool.FIREFOX)
+  @Requires({Tool.FIREFOX, Tool.CHROMIUM})
   @Tag("long")
-  void linkCopiedInFirefoxOpensTheSameRunInChromium() {
-    try (Browser firefox = Tab.launchFirefox(driver);
-        Tab other = new Tab(firefox)) {
-      Object run = takeTour(other);
-      tab.open(other.clickAndReadClipboard("#link"));
-      assertThat(tab.runSnapshot()).isEqualTo(run);
-    }
+  void linkCopiedInFirefoxOpensTheSameRunInChromium(
+      @In(Tool.FIREFOX) Tab firefox, @In(Tool.CHROMIUM) Tab chromium) {
+    Object run = takeTour(firefox);
+    chromium.open(firefox.clickAndReadClipboard("#link"));
+    assertThat(chromium.runSnapshot()).isEqualTo(run);
   }
 
   /**

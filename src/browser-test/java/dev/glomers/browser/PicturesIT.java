@@ -3,10 +3,6 @@ package dev.glomers.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
-import dev.glomers.Requires;
-import dev.glomers.Tool;
 import dev.glomers.output.page.Recording;
 import dev.glomers.part.Figures;
 import dev.glomers.part.FixedTuning;
@@ -23,18 +19,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the pictures of the data against short runs whose requests the tests choose. */
-@Requires(Tool.CHROMIUM)
+@ExtendWith(BrowserExtension.class)
 @Tag("long")
 class PicturesIT {
   /** Address options for a run in which only the injected requests and faults happen. */
@@ -42,30 +35,10 @@ class PicturesIT {
 
   private static final String TWO_WRITES = "{'type':'txn','txn':[['w',1,10],['w',2,20]]}";
 
-  private static Playwright driver;
-  private static Browser chromium;
+  private final Tab tab;
 
-  private Tab tab;
-
-  @BeforeAll
-  static void launchBrowser() {
-    driver = Tab.startPlaywright();
-    chromium = Tab.launchChromium(driver);
-  }
-
-  @AfterAll
-  static void closeBrowser() {
-    driver.close();
-  }
-
-  @BeforeEach
-  void openTab() {
-    tab = new Tab(chromium);
-  }
-
-  @AfterEach
-  void closeTab() {
-    tab.close();
+  PicturesIT(Tab tab) {
+    this.tab = tab;
   }
 
   @Test

@@ -4,22 +4,19 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import dev.glomers.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A browser tab in which a test operates the visualizer, driven by Playwright. Closing the tab
- * fails the test if any script in it has thrown an error.
+ * A browser tab in which a test operates the visualizer, driven by Playwright. {@link
+ * BrowserExtension} opens and closes it. Closing the tab fails the test if any script in it has
+ * thrown an error.
  */
 final class Tab implements AutoCloseable {
   static final Path VISUALIZER_FILE = Path.of("target/glomers.html");
@@ -33,25 +30,8 @@ final class Tab implements AutoCloseable {
   Tab(Browser browser) {
     page = browser.newPage();
     page.setDefaultTimeout(TIMEOUT_MILLIS);
-    page.onPageError(scriptErrors::add);
-  }
-
-  static Playwright startPlaywright() {
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
-    return Playwright.create(
-        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-  }
-
-  static Browser launchChromium(Playwright driver) {
-    return driver.chromium().launch(optionsFor(Tool.CHROMIUM));
-  }
-
-  static Browser launchFirefox(Playwright driver) {
-    return driver.firefox().launch(optionsFor(Tool.FIREFOX).setChannel("moz-firefox"));
-  }
-
-  private static LaunchOptions optionsFor(Tool browser) {
-    return new LaunchOptions().setExecutablePath(browser.executable().orElseThrow());
+    page.onPageError(scriptErrors::add);
   }
 
   /**
