@@ -10,32 +10,23 @@ import java.util.Optional;
 
 /**
  * Turns the reports of a language's adapter about one incarnation into source lines. The adapter
- * reports a trap in any run, and all else only if the run records origins. The default methods know
- * no lines.
+ * reports a trap in any run, and all else only if the run records origins.
  */
 public interface Observations {
-  Observations NONE = new Observations() {};
-
   /** Notes the ID of the packet in the next line of stdin. */
-  default void addInput(long packetId) {}
+  void addInput(long packetId);
 
   /** Takes the report of a step, which may be empty. */
-  default void addReport(String report) {}
+  void addReport(String report);
 
   /** Returns the origin of the next line of stdout. Each line needs exactly one call. */
-  default Optional<Origin> takeOriginOf(StdoutLine line) {
-    return Optional.empty();
-  }
+  Optional<Origin> takeOriginOf(StdoutLine line);
 
   /** Returns the time slices in the latest report. It has none unless a fault preempts threads. */
-  default List<TimeSlice> timeSlices() {
-    return List.of();
-  }
+  List<TimeSlice> timeSlices();
 
   /** Returns the lines of the call that has ended the program. */
-  default List<SourceLine> linesOfExit() {
-    return List.of();
-  }
+  List<SourceLine> linesOfExit();
 
   /** Returns whether a native process would outlive the panic that has aborted the guest. */
   default boolean wouldSurvivePanic() {
@@ -43,9 +34,7 @@ public interface Observations {
   }
 
   /** Returns the thread dump in the latest report, unless the module cannot be observed. */
-  default Optional<ThreadDump> threadDump() {
-    return Optional.empty();
-  }
+  Optional<ThreadDump> threadDump();
 
   /** Tells the user, once, why explanations cite no source lines. */
   static void warnOfMissingLines(String reason) {

@@ -19,12 +19,8 @@ public interface WasmLanguage extends Language {
   LanguageLimits limits();
 
   /** Returns the first line of a function, given what the adapter's {@code locate} has returned. */
-  default Optional<SourceLine> findFunction(String location) {
-    return Optional.empty();
-  }
+  Optional<SourceLine> findFunction(String location);
 
   /** Returns a reader for the reports that the adapter makes about one incarnation of a node. */
-  default Observations newObservations() {
-    return Observations.NONE;
-  }
+  Observations newObservations();
 }
