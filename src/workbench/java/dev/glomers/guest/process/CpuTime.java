@@ -1,8 +1,6 @@
 package dev.glomers.guest.process;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import dev.glomers.support.cleanup.Processes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,28 +23,21 @@ final class CpuTime {
   /** Returns the total time of some processes. A process that has exited counts as zero. */
   static Duration of(List<ProcessHandle> processes) {
     Duration total = Duration.ZERO;
-    List<String> unreportedPids = new ArrayList<>();
+    List<ProcessHandle> unreported = new ArrayList<>();
     for (ProcessHandle process : processes) {
       Optional<Duration> reported = process.info().totalCpuDuration();
       if (reported.isPresent()) {
         total = total.plus(reported.get());
       } else {
-        unreportedPids.add(Long.toString(process.pid()));
+        unreported.add(process);
       }
     }
-    return unreportedPids.isEmpty() ? total : total.plus(measureWithPs(unreportedPids));
+    return unreported.isEmpty() ? total : total.plus(measureWithPs(unreported));
   }
 
-  private static Duration measureWithPs(List<String> pids) {
-    ProcessBuilder ps =
-        new ProcessBuilder("/bin/ps", "-o", "time=", "-p", String.join(",", pids))
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
-    try (InputStream output = ps.start().getInputStream()) {
-      return parseTotal(new String(output.readAllBytes(), StandardCharsets.US_ASCII));
-    } catch (IOException e) {
-      // A Linux container may lack ps. There the JDK omits only the processes that have exited.
-      return Duration.ZERO;
-    }
+  /** A Linux container may lack ps. There the JDK omits only the processes that have exited. */
+  private static Duration measureWithPs(List<ProcessHandle> processes) {
+    return parseTotal(Processes.describeWithPs(processes, "-o", "time="));
   }
 
   /** Adds up the times in the output of {@code ps}. */

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
 
 /**
  * An environment variable by which the processes of one scope are recognized. An orphan is no
@@ -84,25 +83,17 @@ record ProcessMark(String variable) {
 
   /** Returns the candidates that have the mark, on a system without {@code /proc}. */
   List<ProcessHandle> selectWithPs(List<ProcessHandle> candidates) {
-    String pids =
-        candidates.stream().map(each -> Long.toString(each.pid())).collect(Collectors.joining(","));
     // The option e appends the environment to the command, and ww keeps the whole line.
-    ProcessBuilder ps =
-        new ProcessBuilder("/bin/ps", "eww", "-o", "pid=", "-o", "command=", "-p", pids)
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
-    try (InputStream output = ps.start().getInputStream()) {
-      List<String> markedPids =
-          new String(output.readAllBytes(), ISO_8859_1)
-              .lines()
-              .filter(this::isIn)
-              .map(line -> line.strip().split(" ", 2)[0])
-              .toList();
-      return candidates.stream()
-          .filter(each -> markedPids.contains(Long.toString(each.pid())))
-          .toList();
-    } catch (IOException e) {
-      return List.of(); // Without ps, only the descendants of living processes are killed.
-    }
+    // Without ps, no mark is found, so only the descendants of living processes are killed.
+    List<String> markedPids =
+        Processes.describeWithPs(candidates, "eww", "-o", "pid=", "-o", "command=")
+            .lines()
+            .filter(this::isIn)
+            .map(line -> line.strip().split(" ", 2)[0])
+            .toList();
+    return candidates.stream()
+        .filter(each -> markedPids.contains(Long.toString(each.pid())))
+        .toList();
   }
 
   private boolean isIn(String environment) {

@@ -1,13 +1,19 @@
 package dev.glomers.support.cleanup;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ends a process together with its descendants. The signals go through {@link ProcessHandle},
- * because the methods of {@link Process} also close the pipes, which can block.
+ * Inspects other processes, and ends them together with their descendants. The signals go through
+ * {@link ProcessHandle}, because the methods of {@link Process} also close the pipes, which can
+ * block.
  */
 public final class Processes {
   /** How long a tool may take to exit after SIGTERM. */
@@ -28,6 +34,21 @@ public final class Processes {
     } catch (RuntimeException cannotList) {
       // On macOS, the JDK fails if the number of processes grows while it lists them.
       return List.of(root);
+    }
+  }
+
+  /** Returns what {@code ps} prints about some processes, or an empty text if it cannot run. */
+  public static String describeWithPs(List<ProcessHandle> processes, String... options) {
+    String pids =
+        processes.stream().map(each -> Long.toString(each.pid())).collect(Collectors.joining(","));
+    List<String> command = new ArrayList<>(List.of("/bin/ps"));
+    command.addAll(List.of(options));
+    command.addAll(List.of("-p", pids));
+    ProcessBuilder ps = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+    try (InputStream output = ps.start().getInputStream()) {
+      return new String(output.readAllBytes(), StandardCharsets.ISO_8859_1);
+    } catch (IOException notInstalled) {
+      return "";
     }
   }
 
