@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -17,7 +16,7 @@ import java.util.function.Consumer;
  * the calls, and only once the process has started.
  */
 final class ProcessTree {
-  private static final long EXIT_TIMEOUT_SECONDS = 5;
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final CleanupScope scope;
   private final Executor background;
@@ -84,10 +83,9 @@ final class ProcessTree {
   /** Waits until all signals have been sent, and then a few seconds at most for the exit. */
   void awaitExit() {
     lastSignal.handle((sent, failure) -> sent).join();
-    root.thenCompose(Process::onExit)
-        .orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .handle((exited, failure) -> exited)
-        .join();
+    if (!root.isCancelled()) {
+      Processes.awaitExit(root.join(), EXIT_TIMEOUT);
+    }
   }
 
   /** Returns the processor time that the living processes of the tree have used. */

@@ -121,7 +121,7 @@ public final class CleanupScope implements AutoCloseable {
     isClosed = true;
     firstActions.forEach(Runnable::run);
     if (!processes.isEmpty()) {
-      processes.forEach(Processes::killTree);
+      processes.forEach(process -> Processes.killTree(process.toHandle()));
       mark.killAll(EXIT_TIMEOUT);
       processes.forEach(process -> Processes.awaitExit(process, EXIT_TIMEOUT));
     }

@@ -44,9 +44,7 @@ record ProcessMark(String variable) {
     List<ProcessHandle> marked;
     do {
       marked = findAll();
-      marked.stream()
-          .flatMap(process -> Processes.treeOf(process).stream())
-          .forEach(ProcessHandle::destroyForcibly);
+      marked.forEach(Processes::killTree);
     } while (!marked.isEmpty() && System.nanoTime() - deadlineNanos < 0);
   }
 

@@ -53,8 +53,8 @@ public final class Processes {
   }
 
   /** Sends SIGKILL to a process and its descendants. */
-  static void killTree(Process root) {
-    treeOf(root.toHandle()).forEach(ProcessHandle::destroyForcibly);
+  static void killTree(ProcessHandle root) {
+    treeOf(root).forEach(ProcessHandle::destroyForcibly);
   }
 
   /** Sends SIGTERM to a process and its descendants, and SIGKILL once the process had its time. */
