@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,8 @@ public final class FindingFiles {
     RealRun run = outcome.realRun().orElseThrow();
     Path directory = directory().resolve(part.name());
     Directories.deleteTree(directory);
-    Directories.copyFiles(run.logDirectory(), directory.resolve("node-logs"));
+    Path logs = Files.createDirectories(directory.resolve("node-logs"));
+    PathUtils.copyDirectory(run.logDirectory(), logs);
     String html =
         run.recording()
             .finish(outcome.run(), outcome.sweep().isOfficial(), /* goal= */ Figures.NONE)

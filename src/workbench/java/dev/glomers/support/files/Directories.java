@@ -8,10 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
 
-/** Copies and deletes whole directories. */
+/** Deletes whole directories. */
 public final class Directories {
   private Directories() {}
 
@@ -36,15 +34,5 @@ public final class Directories {
       }
     }
     Files.deleteIfExists(path);
-  }
-
-  /** Copies the files of a directory that has no subdirectories. Creates the target if needed. */
-  public static void copyFiles(Path source, Path target) throws IOException {
-    Files.createDirectories(target);
-    try (Stream<Path> files = Files.list(source)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
   }
 }
