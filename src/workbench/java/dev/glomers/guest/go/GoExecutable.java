@@ -1,10 +1,9 @@
 package dev.glomers.guest.go;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.glomers.guest.process.ProcessLanguage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import dev.glomers.support.files.FileSnapshot;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +20,8 @@ public final class GoExecutable implements ProcessLanguage {
 
   /** Returns whether a file is a Go executable. A file that cannot be read is not one. */
   public static boolean isGoExecutable(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      String start = new String(in.readNBytes(SEARCHED_BYTES), StandardCharsets.ISO_8859_1);
-      return start.contains(MACH_O_MARK) || start.contains(ELF_MARK);
-    } catch (IOException unreadable) {
-      return false;
-    }
+    String start = new String(FileSnapshot.readBytes(file, SEARCHED_BYTES), ISO_8859_1);
+    return start.contains(MACH_O_MARK) || start.contains(ELF_MARK);
   }
 
   @Override

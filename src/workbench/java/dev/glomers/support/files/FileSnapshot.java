@@ -102,19 +102,20 @@ public record FileSnapshot(SortedMap<Path, Map<String, Object>> stamps) {
     if (stamp.get("size") instanceof Long size && size > MAX_HASHED_BYTES) {
       return Sha256.of(file + " " + stamp);
     }
-    return Sha256.of(file + Sha256.of(read(file, MAX_HASHED_BYTES)) + stamp.get("mode"));
+    return Sha256.of(file + Sha256.of(readBytes(file, MAX_HASHED_BYTES)) + stamp.get("mode"));
   }
 
   /** Returns the first megabyte of a file, or an empty text if the file cannot be read. */
   public static String readStart(Path file) {
     try {
-      return TextFiles.decode(read(file, MAX_TEXT_BYTES));
+      return TextFiles.decode(readBytes(file, MAX_TEXT_BYTES));
     } catch (IOException malformedXmlDeclaration) {
       return "";
     }
   }
 
-  private static byte[] read(Path file, int maxBytes) {
+  /** Returns the first bytes of a file, or no bytes if the file cannot be read. */
+  public static byte[] readBytes(Path file, int maxBytes) {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(maxBytes);
     } catch (IOException unreadable) {
