@@ -22,18 +22,12 @@ public final class TerminalWidth {
     return current;
   }
 
-  /** Adopts the value of {@code COLUMNS}, and returns false if that is not a positive number. */
-  private static boolean readVariable() {
-    Optional<Integer> columns = parse(System.getenv("COLUMNS"));
-    current = columns.orElse(DEFAULT);
-    return columns.isPresent();
-  }
-
   /** Determines the width. This starts a process, so a node does not call it. */
   public static void detect() {
-    if (!readVariable()) {
-      current = parse(Stty.size().replaceFirst("^\\d+ ", "")).orElse(DEFAULT);
-    }
+    current =
+        parse(System.getenv("COLUMNS"))
+            .or(() -> parse(Stty.size().replaceFirst("^\\d+ ", "")))
+            .orElse(DEFAULT);
   }
 
   /** Sets the width for a command that runs inside a test's JVM. */
