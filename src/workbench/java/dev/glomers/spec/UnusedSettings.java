@@ -209,7 +209,7 @@ public final class UnusedSettings {
   }
 
   /** Returns a path below the working directory as a relative path. */
-  static String shorten(String file) {
+  public static String shorten(String file) {
     String workingDirectory = Path.of("").toAbsolutePath() + "/";
     return file.startsWith(workingDirectory) ? file.substring(workingDirectory.length()) : file;
   }

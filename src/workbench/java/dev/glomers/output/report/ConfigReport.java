@@ -7,7 +7,6 @@ import dev.glomers.part.Parts;
 import dev.glomers.spec.UnusedSettings;
 import dev.glomers.spec.UnusedSettings.Overridden;
 import io.smallrye.config.ConfigValue;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -83,7 +82,6 @@ public final class ConfigReport {
   /** Returns the name of a value's source, in words that do not assume SmallRye Config's terms. */
   private static String describeSource(ConfigValue setting) {
     String source = setting.getConfigSourceName();
-    String workingDirectory = Path.of("").toAbsolutePath() + "/";
     return switch (source) {
       case "SysPropConfigSource" -> "system properties and -D";
       case "EnvConfigSource" -> "environment variables";
@@ -91,7 +89,7 @@ public final class ConfigReport {
       case "DefaultValuesConfigSource" -> "defaults in the code";
       default -> {
         String file = source.replaceFirst("^\\w+ConfigSource\\[source=(?:file:)?(.*)]$", "$1");
-        yield file.startsWith(workingDirectory) ? file.substring(workingDirectory.length()) : file;
+        yield UnusedSettings.shorten(file);
       }
     };
   }
