@@ -39,7 +39,7 @@ public final class PartSelector {
     }
     List<Part> parts =
         lookUp(spec.part()).stream().map(part -> withProperties(part, spec)).toList();
-    if (spec.part().equals(ALL) && !parts.stream().allMatch(Part::lacksSelectedSolution)) {
+    if (spec.selectsAllParts() && !parts.stream().allMatch(Part::lacksSelectedSolution)) {
       parts = parts.stream().filter(part -> !part.lacksSelectedSolution()).toList();
     }
     parts.forEach(PartSelector::requireSolution);

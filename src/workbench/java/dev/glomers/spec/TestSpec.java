@@ -144,6 +144,11 @@ public record TestSpec(
     return modes.contains(mode);
   }
 
+  /** Returns whether this test names {@code all} instead of one part or challenge. */
+  public boolean selectsAllParts() {
+    return part.equals(PartSelector.ALL);
+  }
+
   /** Returns whether the official test is unchanged, so that the part's limits apply. */
   public boolean isOfficial() {
     return options.keySet().stream().allMatch(TestOption::keepsTestOfficial)

@@ -33,8 +33,7 @@ public record CheckRequest(
    */
   public static CheckRequest of(TestSpec spec, boolean namesParts, boolean rerun) {
     List<Part> course = selectCourse(spec);
-    List<Part> parts =
-        spec.part().equals(PartSelector.ALL) ? course : PartSelector.selectPartsOrChallenge(spec);
+    List<Part> parts = spec.selectsAllParts() ? course : PartSelector.selectPartsOrChallenge(spec);
     return new CheckRequest(spec, course, parts, namesParts, rerun);
   }
 
@@ -48,7 +47,7 @@ public record CheckRequest(
     List<Part> course = new ArrayList<>(selectCourse(spec));
     course.removeIf(part -> !namesSolution && !defined.remove(part.name()));
     List<Part> parts = new ArrayList<>();
-    if (!spec.part().equals(PartSelector.ALL)) {
+    if (!spec.selectsAllParts()) {
       parts.addAll(PartSelector.selectPartsOrChallenge(spec));
     } else {
       parts.addAll(course);
@@ -85,7 +84,7 @@ public record CheckRequest(
   }
 
   boolean coversCourse() {
-    return spec.part().equals(PartSelector.ALL);
+    return spec.selectsAllParts();
   }
 
   boolean goesOnAfterFailure() {

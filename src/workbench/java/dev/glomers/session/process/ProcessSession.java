@@ -128,7 +128,7 @@ public final class ProcessSession {
     List<TestCase> testCases = planTests(parts);
     report.expect(testCases, settings.runsPerTest());
     for (TestCase testCase : testCases) {
-      Sweep sweep = runTest(testCase, testCase.fileSuffix(isChallenge || selectsAllParts()));
+      Sweep sweep = runTest(testCase, testCase.fileSuffix(isChallenge || spec.selectsAllParts()));
       report.add(sweep);
       if (isChallenge && !sweep.verdict().allowsProgress()) {
         break;
@@ -147,14 +147,10 @@ public final class ProcessSession {
     return hadError ? ExitStatus.ERROR : report.exitStatus(/* isComplete= */ true);
   }
 
-  private boolean selectsAllParts() {
-    return spec.part().equals(PartSelector.ALL);
-  }
-
   private List<TestCase> planTests(List<Part> selected) throws IOException {
     List<Part> parts = selected;
     UserProgram program = spec.program();
-    if (selectsAllParts() && program != null && usersProgram != null) {
+    if (spec.selectsAllParts() && program != null && usersProgram != null) {
       TestRunner runner = usersProgram.runner(UnaryOperator.identity(), StderrFilter.NONE);
       parts = WorkloadDetector.selectAndAnnounce(program.path().toString(), runner, parts);
     }

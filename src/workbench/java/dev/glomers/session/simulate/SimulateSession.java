@@ -126,11 +126,10 @@ public final class SimulateSession {
     }
     try (SimulatedModule module = SimulatedModule.build(program)) {
       SimulateSession session = new SimulateSession(spec, settings, module);
-      boolean selectsAll = spec.part().equals(PartSelector.ALL);
       TestRunner probe =
           (test, seed, trace) -> module.simulation(test, 0).probing().run(seed, trace);
       return session.run(
-          selectsAll
+          spec.selectsAllParts()
               ? WorkloadDetector.selectAndAnnounce(program.path().toString(), probe, parts)
               : parts);
     }
@@ -261,7 +260,7 @@ public final class SimulateSession {
       test.log().forEach(System.err::println);
     }
     if (!settings.files().equals(OutputFiles.NONE)) {
-      boolean severalParts = isChallenge || spec.part().equals(PartSelector.ALL);
+      boolean severalParts = isChallenge || spec.selectsAllParts();
       test.writeFiles(writer, testCase.fileSuffix(severalParts));
     }
   }
