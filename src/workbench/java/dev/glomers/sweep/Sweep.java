@@ -107,18 +107,13 @@ public final class Sweep {
   /** Adds the result of one seed. Results may arrive in any order of seeds. */
   public void add(Run run) {
     runCount++;
-    if (firstRun == null || run.seed() < firstRun.seed()) {
-      firstRun = run;
-    }
-    if (run.figures().containsKey(Timeouts.FIGURE)
-        && (firstRunWithTimeouts == null || run.seed() < firstRunWithTimeouts.seed())) {
-      firstRunWithTimeouts = run;
+    firstRun = withLowerSeed(firstRun, run);
+    if (run.figures().containsKey(Timeouts.FIGURE)) {
+      firstRunWithTimeouts = withLowerSeed(firstRunWithTimeouts, run);
     }
     if (!passes(run)) {
       failedCount++;
-      if (firstFailedRun == null || run.seed() < firstFailedRun.seed()) {
-        firstFailedRun = run;
-      }
+      firstFailedRun = withLowerSeed(firstFailedRun, run);
     }
     if (!run.valid()) {
       invalidSeeds.add(run);
@@ -140,6 +135,10 @@ public final class Sweep {
     skippedChecks.addAll(run.skippedChecks());
     run.situations()
         .forEach((name, reached) -> coveragePoints.merge(name, reached, Boolean::logicalOr));
+  }
+
+  private static Run withLowerSeed(@Nullable Run kept, Run added) {
+    return kept == null || added.seed() < kept.seed() ? added : kept;
   }
 
   /** Returns whether the runs had faults, none of which had an effect. */
