@@ -1,7 +1,5 @@
 package dev.glomers.sweep;
 
-import dev.glomers.explanation.recording.Transcript;
-
 /**
  * Whether the nodes of a run sent messages to each other. Some correct solutions need no peers,
  * such as a counter that uses only the key-value stores, and no partition can affect them.
@@ -12,10 +10,5 @@ enum PeerTraffic {
   /** The nodes sent messages only to clients and services. */
   NONE,
   /** At least one node sent a message to another node. */
-  SOME;
-
-  /** Returns {@link #SOME} or {@link #NONE}, according to the messages of a run. */
-  static PeerTraffic of(Transcript transcript) {
-    return transcript.hasMessageBetweenNodes() ? SOME : NONE;
-  }
+  SOME
 }

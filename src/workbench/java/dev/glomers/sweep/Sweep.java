@@ -149,7 +149,7 @@ public final class Sweep {
   /** Notes whether the nodes of a run needed each other, which explains faults without effect. */
   public void recordPeerTraffic(Transcript transcript) {
     if (peerTraffic != PeerTraffic.SOME) {
-      peerTraffic = PeerTraffic.of(transcript);
+      peerTraffic = transcript.hasMessageBetweenNodes() ? PeerTraffic.SOME : PeerTraffic.NONE;
     }
   }
 
