@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +71,9 @@ public final class ReplayCommand {
     if (parts != null) {
       words.addAll(List.of(PartSources.DIRECTORY_OPTION, parts.toString()));
     }
-    if (program != null) {
-      words.addAll(argumentsOf(program));
+    if (program != null && !program.arguments().isEmpty()) {
+      words.add("--");
+      words.addAll(program.arguments());
     }
     return ShellWords.join(words);
   }
@@ -94,12 +94,6 @@ public final class ReplayCommand {
     return binary == null
         ? List.of(program.option(), path)
         : List.of(program.option(), path, "--bin", binary);
-  }
-
-  private static List<String> argumentsOf(UserProgram program) {
-    return program.arguments().isEmpty()
-        ? List.of()
-        : Stream.concat(Stream.of("--"), program.arguments().stream()).toList();
   }
 
   private static List<String> settingsOf(TestSpec spec) {
