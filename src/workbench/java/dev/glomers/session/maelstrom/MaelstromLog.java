@@ -76,8 +76,6 @@ final class MaelstromLog {
   private int partitions;
   private @Nullable Path runDirectory;
 
-  MaelstromLog() {}
-
   /** Takes note of the next line of the output. */
   synchronized void add(String line) {
     if (phase == Phase.CRASHED || !STACK_FRAME.matcher(line).matches()) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -32,8 +31,9 @@ final class MaelstromRun {
     }
   }
 
-  MaelstromLog.Phase phase() {
-    return log.phase();
+  /** Returns the facts that Maelstrom has printed so far. */
+  MaelstromLog log() {
+    return log;
   }
 
   /** Waits for Maelstrom to exit. Returns false if Maelstrom is still running after the timeout. */
@@ -52,10 +52,5 @@ final class MaelstromRun {
       return Optional.empty();
     }
     return Optional.of(MaelstromResults.read(directory.get().toAbsolutePath(), log.partitions()));
-  }
-
-  /** Returns the lines that say why Maelstrom has written no results. */
-  List<String> lastLines() {
-    return log.lastLines();
   }
 }

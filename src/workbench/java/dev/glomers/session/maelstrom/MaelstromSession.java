@@ -146,8 +146,9 @@ public final class MaelstromSession {
       }
       Optional<MaelstromResults> results = run.readResults();
       if (results.isEmpty()) {
-        run.lastLines().forEach(line -> Layout.current().item(line).forEach(System.err::println));
-        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", adviceAfter(run));
+        List<String> lastLines = run.log().lastLines();
+        lastLines.forEach(line -> Layout.current().item(line).forEach(System.err::println));
+        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", adviceAfter(lastLines));
       }
       boolean inconclusive =
           partitioned && results.get().valid() && !results.get().partitionsHadEffect();
@@ -162,8 +163,8 @@ public final class MaelstromSession {
   }
 
   /** Returns what helps if our JVM nodes have missed Maelstrom's deadline for {@code init}. */
-  private List<String> adviceAfter(MaelstromRun run) {
-    boolean missedInit = String.join("\n", run.lastLines()).contains("respond to an init message");
+  private List<String> adviceAfter(List<String> lastLines) {
+    boolean missedInit = String.join("\n", lastLines).contains("respond to an init message");
     if (!missedInit || !runsOurLauncher() || Packaging.isNative()) {
       return List.of();
     }
@@ -181,12 +182,13 @@ public final class MaelstromSession {
     try (Progress progress = Progress.start(testCase.name())) {
       Duration workloadTime = Duration.ZERO;
       while (!run.await(POLL_INTERVAL)) {
-        if (run.phase() == Phase.RUNNING) {
+        Phase phase = run.log().phase();
+        if (phase == Phase.RUNNING) {
           workloadTime = workloadTime.plus(POLL_INTERVAL);
         }
         progress.show(
             Progress.Position.of(
-                run.phase().toString(), workloadTime.toSeconds(), testCase.test().timeLimit()));
+                phase.toString(), workloadTime.toSeconds(), testCase.test().timeLimit()));
       }
     }
   }
