@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,12 +21,12 @@ public record Maelstrom(Path script) {
   private static final String SCRIPT_NAME = "maelstrom";
 
   /**
-   * {@linkplain #find Locates} Maelstrom with this process's environment.
+   * {@linkplain #find Locates} Maelstrom.
    *
    * @throws UserError if Maelstrom is not installed; the message says how to install it
    */
   public static Maelstrom require(Optional<Path> explicitLocation) {
-    return find(explicitLocation, System.getenv())
+    return find(explicitLocation)
         .orElseThrow(
             () ->
                 new UserError(
@@ -44,12 +43,10 @@ public record Maelstrom(Path script) {
    *
    * @return empty if the search finds no executable script
    */
-  private static Optional<Maelstrom> find(
-      Optional<Path> explicitLocation, Map<String, String> environment) {
-    Optional<Path> fromVariable = Optional.ofNullable(environment.get("MAELSTROM")).map(Path::of);
+  private static Optional<Maelstrom> find(Optional<Path> explicitLocation) {
+    Optional<Path> fromVariable = Optional.ofNullable(System.getenv("MAELSTROM")).map(Path::of);
     Optional<Path> configured = explicitLocation.or(() -> fromVariable);
-    Stream<Path> candidates =
-        configured.isPresent() ? configured.stream() : candidatesOnPath(environment);
+    Stream<Path> candidates = configured.isPresent() ? configured.stream() : candidatesOnPath();
     return candidates
         .map(location -> Files.isDirectory(location) ? location.resolve(SCRIPT_NAME) : location)
         .filter(script -> Files.isRegularFile(script) && Files.isExecutable(script))
@@ -57,8 +54,8 @@ public record Maelstrom(Path script) {
         .map(script -> new Maelstrom(script.toAbsolutePath()));
   }
 
-  private static Stream<Path> candidatesOnPath(Map<String, String> environment) {
-    return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
+  private static Stream<Path> candidatesOnPath() {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .filter(directory -> !directory.isEmpty())
         .map(directory -> Path.of(directory, SCRIPT_NAME));
   }
