@@ -4,11 +4,11 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.sweep.SeedRange;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -78,16 +78,11 @@ final class Workers {
         if (running == 0) {
           return;
         }
-        onResult.accept(results.take().get());
+        onResult.accept(Tasks.await(results.take()));
         running--;
       }
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw e.getCause() instanceof RuntimeException failure
-          ? failure
-          : new IllegalStateException(e.getCause());
+    } catch (IOException e) {
+      throw new IllegalStateException(e); // runSeed declares no checked exception.
     } finally {
       signals.uninstall();
       threads.shutdownNow();
