@@ -31,33 +31,31 @@ public final class ModuleReplay {
 
   private final SavedFailure failure;
   private final SimulatedModule module;
-  private final boolean hasModuleChanged;
   private int variationCount;
 
-  private ModuleReplay(SavedFailure failure, SimulatedModule module, boolean hasModuleChanged) {
+  private ModuleReplay(SavedFailure failure, SimulatedModule module) {
     this.failure = failure;
     this.module = module;
-    this.hasModuleChanged = hasModuleChanged;
   }
 
   /** Returns empty if the saved run repeats exactly. Prints a notice if the module has changed. */
   public static Optional<ModuleReplay> ifInexact(SavedFailure failure, SimulatedModule module) {
-    SavedModule saved = failure.module();
-    if (saved == null) {
+    if (failure.module() == null) {
       return Optional.empty();
     }
-    boolean hasModuleChanged = !saved.sha256().equals(module.sha256());
-    if (hasModuleChanged) {
+    ModuleReplay replay = new ModuleReplay(failure, module);
+    if (replay.hasModuleChanged()) {
       Notice.print("the module has changed since this failure was saved");
     }
     boolean passesVariables = !UserEnvironment.passedToModules().isEmpty();
-    return hasModuleChanged || !failure.isFromThisVersion() || passesVariables
-        ? Optional.of(new ModuleReplay(failure, module, hasModuleChanged))
+    return replay.hasModuleChanged() || !failure.isFromThisVersion() || passesVariables
+        ? Optional.of(replay)
         : Optional.empty();
   }
 
   boolean hasModuleChanged() {
-    return hasModuleChanged;
+    SavedModule saved = failure.module();
+    return saved != null && !saved.sha256().equals(module.sha256());
   }
 
   /** Returns the first variation with which the saved test fails as it did, or else 0. */
