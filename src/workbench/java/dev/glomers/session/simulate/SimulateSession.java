@@ -109,7 +109,7 @@ public final class SimulateSession {
     isChallenge = PartSelector.namesChallenge(spec);
     report = SweepReport.onStdout(settings.json());
     writer = new OutputWriter(settings.files());
-    stopCondition = new StopCondition(settings.plan().budget(), settings.plan().maxFailedRuns());
+    stopCondition = new StopCondition(settings.plan());
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.glomers.session.simulate;
 
-import java.time.Duration;
+import dev.glomers.sweep.SweepPlan;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +31,7 @@ final class StopCondition {
   }
 
   private final long startNanos = System.nanoTime();
-  private final @Nullable Duration budget;
-  private final @Nullable Integer maxFailedRuns;
+  private final SweepPlan plan;
 
   /** The time after {@link #startNanos} at which the current test's share of the budget ends. */
   private long testDeadlineNanos = Long.MAX_VALUE;
@@ -40,15 +39,9 @@ final class StopCondition {
   private int failedRuns;
   private @Nullable Reason commandStopReason;
 
-  /**
-   * Starts the clock of the time budget.
-   *
-   * @param budget the time for all tests together, or null for no limit
-   * @param maxFailedRuns the number of failed runs that stops the command, or null for no limit
-   */
-  StopCondition(@Nullable Duration budget, @Nullable Integer maxFailedRuns) {
-    this.budget = budget;
-    this.maxFailedRuns = maxFailedRuns;
+  /** Starts the clock of the plan's time budget. */
+  StopCondition(SweepPlan plan) {
+    this.plan = plan;
   }
 
   /**
@@ -57,16 +50,16 @@ final class StopCondition {
    * @param remainingTests the number of tests that have not run yet, including the next test
    */
   void startTest(int remainingTests) {
-    if (budget != null) {
+    if (plan.budget() != null) {
       long elapsedNanos = elapsedNanos();
-      testDeadlineNanos = elapsedNanos + (budget.toNanos() - elapsedNanos) / remainingTests;
+      testDeadlineNanos = elapsedNanos + (plan.budget().toNanos() - elapsedNanos) / remainingTests;
     }
   }
 
   /** Counts a failed run, and stops the command when the count reaches {@code --fail-fast}. */
   void recordFailedRun() {
     failedRuns++;
-    if (maxFailedRuns != null && failedRuns == maxFailedRuns) {
+    if (plan.maxFailedRuns() != null && failedRuns == plan.maxFailedRuns()) {
       stopCommand(Reason.FAIL_FAST);
     }
   }
