@@ -20,13 +20,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * has only the default. That happens to a copy of a part's file under a new name, because the
  * values stay under the prefix of the original part. It also happens if a value's line is mistyped.
  */
-public final class MissingTuning {
-  private final Parts catalog;
-
-  public MissingTuning(Parts catalog) {
-    this.catalog = catalog;
-  }
-
+public record MissingTuning(Parts catalog) {
   /** Returns one warning for each such property, with the line that the user should add. */
   public List<String> warnings(Part part) {
     List<String> warnings = new ArrayList<>();

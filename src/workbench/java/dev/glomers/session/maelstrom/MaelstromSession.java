@@ -29,8 +29,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One execution of {@code glomers maelstrom}, which runs official tests and judges the results. */
-public final class MaelstromSession {
+/**
+ * One execution of {@code glomers maelstrom}, which runs official tests and judges the results.
+ *
+ * @param extraFlags the flags for {@code maelstrom test} that override the official test's
+ * @param enforceGoals whether a run fails if it misses this project's own performance goals
+ * @param maxAttempts how often a valid test may run in total until its partitions have an effect
+ */
+public record MaelstromSession(
+    Maelstrom maelstrom, List<String> extraFlags, boolean enforceGoals, int maxAttempts) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** The result of one test on Maelstrom, with its label in the table and its exit status. */
@@ -64,26 +71,6 @@ public final class MaelstromSession {
       return new ResultRow(
           testCase, verdict.label, verdict.status == ExitStatus.OK, figures, faults);
     }
-  }
-
-  private final Maelstrom maelstrom;
-  private final List<String> extraFlags;
-  private final boolean enforceGoals;
-  private final int maxAttempts;
-
-  /**
-   * Creates a session.
-   *
-   * @param extraFlags the flags for {@code maelstrom test} that override the official test's
-   * @param enforceGoals whether a run fails if it misses this project's own performance goals
-   * @param maxAttempts how often a valid test may run in total until its partitions have an effect
-   */
-  public MaelstromSession(
-      Maelstrom maelstrom, List<String> extraFlags, boolean enforceGoals, int maxAttempts) {
-    this.maelstrom = maelstrom;
-    this.extraFlags = extraFlags;
-    this.enforceGoals = enforceGoals;
-    this.maxAttempts = maxAttempts;
   }
 
   /** Runs all official tests of the parts, prints the results, and returns the worst status. */

@@ -16,33 +16,18 @@ import java.util.function.LongFunction;
 
 /**
  * Runs the seeds of simulated tests, and adds the results to each test's sweep. It shows the
- * progress, and explains on stderr why a sweep stopped before its last seed.
+ * progress, and explains on stderr why a sweep stopped before its last seed. All tests of one
+ * command share a runner.
+ *
+ * @param tableWillBePrinted whether the command ends with a table that counts the seeds
+ * @param listener receives each run after it was added to its sweep
  */
-final class SweepRunner {
-  private final SweepPlan plan;
-  private final SeedRange seeds;
-  private final StopCondition stopCondition;
-  private final boolean tableWillBePrinted;
-  private final BiConsumer<Sweep, Run> listener;
-
-  /**
-   * Creates a runner for all tests of one command.
-   *
-   * @param tableWillBePrinted whether the command ends with a table that counts the seeds
-   * @param listener receives each run after it was added to its sweep
-   */
-  SweepRunner(
-      SweepPlan plan,
-      SeedRange seeds,
-      StopCondition stopCondition,
-      boolean tableWillBePrinted,
-      BiConsumer<Sweep, Run> listener) {
-    this.plan = plan;
-    this.seeds = seeds;
-    this.stopCondition = stopCondition;
-    this.tableWillBePrinted = tableWillBePrinted;
-    this.listener = listener;
-  }
+record SweepRunner(
+    SweepPlan plan,
+    SeedRange seeds,
+    StopCondition stopCondition,
+    boolean tableWillBePrinted,
+    BiConsumer<Sweep, Run> listener) {
 
   /**
    * Runs the seeds that the plan asks for. An interrupt may leave the sweep without any run.

@@ -19,15 +19,7 @@ import java.util.Optional;
  * the explanation that {@code glomers simulate} prints: that of the shrunk run, with source lines.
  * The simulator inside the browser cannot do this, because it has no threads, stacks or files.
  */
-final class ServedRun {
-  private final SimulatedRun simulated;
-  private final EventSink sink;
-
-  ServedRun(SimulatedRun simulated, EventSink sink) {
-    this.simulated = simulated;
-    this.sink = sink;
-  }
-
+record ServedRun(SimulatedRun simulated, EventSink sink) {
   /** Streams the run and its explanation. Shrinking stops as soon as the browser disconnects. */
   void stream() {
     // Each further run of a blocked node may wait for seconds, and its anomaly names the line.
