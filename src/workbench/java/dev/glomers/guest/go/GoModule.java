@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A WebAssembly module that was built from Go source. */
-public final class GoModule implements WasmLanguage {
+public record GoModule(GoSourceTree sources, LanguageLimits limits) implements WasmLanguage {
   /** The resources that adapt an engine to Go. */
   public static final List<String> ADAPTER_SCRIPTS =
       Stream.of(
@@ -40,25 +40,6 @@ public final class GoModule implements WasmLanguage {
       "os.Getpid returns 3 on every node after a plain go build. To get a verdict, use --go instead"
           + " of --bin, or build with -gcflags=syscall=-l and without -ldflags=-s.";
 
-  private final GoSourceTree sources;
-  private final LanguageLimits limits;
-
-  private GoModule(GoSourceTree sources, GoEdits edits) {
-    this.sources = sources;
-    limits =
-        new LanguageLimits(
-            OUT_OF_MEMORY,
-            MISSING_FEATURE,
-            /* typicalBusyLoop= */ "a loop around a select with a default case",
-            edits.preemptionObstacle(),
-            Optional.of(BLOCKING_READ_PROBLEM),
-            /* minSleepNanos= */ 1_000_000,
-            /* duplicateIdExcuse= */ edits.mayHaveFixedProcessId()
-                ? Optional.of(PROCESS_ID_PROBLEM)
-                : Optional.empty(),
-            edits.observationObstacle());
-  }
-
   /** Returns whether a module contains the runtime of Go or of TinyGo. */
   public static boolean isGo(WasmBinary module) {
     return module.producerVersion("Go").isPresent()
@@ -70,17 +51,25 @@ public final class GoModule implements WasmLanguage {
 
   /** Edits a module for which {@link #isGo} is true. */
   public static GoModule prepare(WasmBinary module, GoSourceTree sources) {
-    return new GoModule(sources, GoEdits.applyTo(module));
+    GoEdits edits = GoEdits.applyTo(module);
+    LanguageLimits limits =
+        new LanguageLimits(
+            OUT_OF_MEMORY,
+            MISSING_FEATURE,
+            /* typicalBusyLoop= */ "a loop around a select with a default case",
+            edits.preemptionObstacle(),
+            Optional.of(BLOCKING_READ_PROBLEM),
+            /* minSleepNanos= */ 1_000_000,
+            /* duplicateIdExcuse= */ edits.mayHaveFixedProcessId()
+                ? Optional.of(PROCESS_ID_PROBLEM)
+                : Optional.empty(),
+            edits.observationObstacle());
+    return new GoModule(sources, limits);
   }
 
   @Override
   public List<String> adapterScripts() {
     return ADAPTER_SCRIPTS;
-  }
-
-  @Override
-  public LanguageLimits limits() {
-    return limits;
   }
 
   @Override

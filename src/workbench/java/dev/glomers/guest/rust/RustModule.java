@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * A module that was built from Rust source, with or without threads. Nothing here harms a module of
  * another language, so this class also serves for an unknown one.
  */
-public final class RustModule implements WasmLanguage {
+public record RustModule(RustSymbols symbols, LanguageLimits limits) implements WasmLanguage {
   /** The resources that adapt an engine to Rust. */
   public static final List<String> ADAPTER_SCRIPTS =
       List.of(
@@ -36,27 +36,6 @@ public final class RustModule implements WasmLanguage {
   private static final Pattern MISSING_FEATURE =
       Pattern.compile("failed to spawn thread|on this platform|on wasm|by WASI|kind: Unsupported");
 
-  private final RustSymbols symbols;
-  private final LanguageLimits limits;
-
-  private RustModule(RustSymbols symbols, boolean hasThreads) {
-    this.symbols = symbols;
-    limits =
-        new LanguageLimits(
-            OUT_OF_MEMORY,
-            MISSING_FEATURE,
-            /* typicalBusyLoop= */ "a loop around try_recv or yield_now",
-            /* preemptionObstacle= */ hasThreads
-                ? Optional.empty()
-                : Optional.of("the module was not built for threads; --cargo builds one that is"),
-            /* blockingReadProblem= */ Optional.empty(),
-            /* minSleepNanos= */ 0,
-            /* duplicateIdExcuse= */ Optional.empty(),
-            /* sourceLineObstacle= */ symbols.hasLines()
-                ? Optional.empty()
-                : Optional.of("the module has no debug information; --cargo builds one that has"));
-  }
-
   /**
    * Edits a module.
    *
@@ -71,7 +50,24 @@ public final class RustModule implements WasmLanguage {
         "the tokio in this module may sleep through its wake-ups, which would delay every reply:"
             + " pass the project to --cargo, with tokio 1.43 or later");
     RustEdits.applyTo(module);
-    return new RustModule(new RustSymbols(module, workspace), module.hasThreads());
+    RustSymbols symbols = new RustSymbols(module, workspace);
+    return new RustModule(symbols, limitsOf(module.hasThreads(), symbols.hasLines()));
+  }
+
+  private static LanguageLimits limitsOf(boolean hasThreads, boolean hasLines) {
+    return new LanguageLimits(
+        OUT_OF_MEMORY,
+        MISSING_FEATURE,
+        /* typicalBusyLoop= */ "a loop around try_recv or yield_now",
+        /* preemptionObstacle= */ hasThreads
+            ? Optional.empty()
+            : Optional.of("the module was not built for threads; --cargo builds one that is"),
+        /* blockingReadProblem= */ Optional.empty(),
+        /* minSleepNanos= */ 0,
+        /* duplicateIdExcuse= */ Optional.empty(),
+        /* sourceLineObstacle= */ hasLines
+            ? Optional.empty()
+            : Optional.of("the module has no debug information; --cargo builds one that has"));
   }
 
   /**
@@ -92,11 +88,6 @@ public final class RustModule implements WasmLanguage {
   @Override
   public List<String> adapterScripts() {
     return ADAPTER_SCRIPTS;
-  }
-
-  @Override
-  public LanguageLimits limits() {
-    return limits;
   }
 
   @Override
