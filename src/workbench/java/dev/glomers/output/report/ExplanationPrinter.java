@@ -13,14 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Lays out an {@link Explanation} as lines for the terminal, without any styles. */
-public final class ExplanationPrinter {
+public record ExplanationPrinter(Layout layout) {
   private static final String DETAIL_INDENT = "    ";
-
-  private final Layout layout;
-
-  public ExplanationPrinter(Layout layout) {
-    this.layout = layout;
-  }
 
   /** Returns the lines of the sentence that says what went wrong. */
   public List<String> headline(Headline headline) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The debug information of a module. Each search reads it anew, so callers cache the results. */
-public final class DebugInfo {
+public record DebugInfo(WasmBinary module) {
   private static final int VERSION = 4;
   private static final int INLINED_CALL_TAG = 0x1d;
 
@@ -25,12 +25,6 @@ public final class DebugInfo {
 
   /** In a list of ranges, this start means that the end is the base of the following ranges. */
   private static final long NEW_BASE = 0xffff_ffffL;
-
-  private final WasmBinary module;
-
-  public DebugInfo(WasmBinary module) {
-    this.module = module;
-  }
 
   /**
    * Returns the line of an instruction, followed by the calls through which the compiler has
