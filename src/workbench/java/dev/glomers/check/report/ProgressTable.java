@@ -190,7 +190,7 @@ final class ProgressTable {
     };
   }
 
-  private static boolean isWeak(PartResult result) {
+  static boolean isWeak(PartResult result) {
     return result.verdict() == Verdict.PASSED && result instanceof Passed pass && pass.isWeak();
   }
 }

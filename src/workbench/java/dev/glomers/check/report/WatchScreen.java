@@ -1,7 +1,6 @@
 package dev.glomers.check.report;
 
 import dev.glomers.check.ladder.Finding;
-import dev.glomers.check.ladder.PartResult.Passed;
 import dev.glomers.check.ladder.PartResult.Untested;
 import dev.glomers.check.selection.CheckResult;
 import dev.glomers.check.selection.PartStatus;
@@ -87,10 +86,7 @@ record WatchScreen(Console out, Layout layout, int rows) {
         result.statuses().stream()
             .filter(status -> status.result().verdict() == Verdict.PASSED)
             .toList();
-    long weak =
-        passed.stream()
-            .filter(status -> status.result() instanceof Passed pass && pass.isWeak())
-            .count();
+    long weak = passed.stream().map(PartStatus::result).filter(ProgressTable::isWeak).count();
     long remembered = passed.stream().filter(status -> !status.isCurrent()).count();
     return "%d of %d parts passed".formatted(passed.size(), result.shownParts().size())
         + (weak == 0 ? "" : ", " + weak + " with a weakness")
