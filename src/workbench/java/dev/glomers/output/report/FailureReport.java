@@ -1,7 +1,6 @@
 package dev.glomers.output.report;
 
 import dev.glomers.explanation.Explanation;
-import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.spec.TestSpec;
@@ -58,17 +57,15 @@ public record FailureReport(
 
   /** Prints the explanation and the commands. */
   public void printWithoutTitle(Console out) {
-    Layout layout = Layout.current();
-    ExplanationPrinter printer = new ExplanationPrinter(layout);
+    ExplanationPrinter printer = new ExplanationPrinter(Layout.current());
     out.printBold(printer.headline(explanation.headline()));
     printer.body(explanation).forEach(out::println);
     if (!replayCommand.isEmpty()) {
-      out.printSection(
-          CommandLayout.labeled(
-              isExactReplay ? "to reproduce:" : "to try again:", replayCommand, layout));
+      out.println("");
+      out.printCommand(isExactReplay ? "to reproduce:" : "to try again:", replayCommand);
     }
     if (!visualizeCommand.isEmpty()) {
-      CommandLayout.labeled("to visualize:", visualizeCommand, layout).forEach(out::println);
+      out.printCommand("to visualize:", visualizeCommand);
     }
   }
 }
