@@ -198,6 +198,7 @@ public record CheckReport(Console out, CheckResult result) {
   /** Repeats the verdicts, because the explanations are often taller than the screen. */
   private void printConclusion(List<List<PartStatus>> problems) {
     StatusText.describeSuccess(result).ifPresent(out::printParagraph);
+    Layout layout = Layout.current().forProse();
     List<String> lines = new ArrayList<>();
     for (List<PartStatus> group : problems) {
       String parts =
@@ -207,14 +208,11 @@ public record CheckReport(Console out, CheckResult result) {
       PartResult first = group.get(0).result();
       if (first instanceof Undecided) {
         String advice = "No verdict on %s: choose its program with one of the lines above.";
-        lines.addAll(Layout.current().forProse().item(advice.formatted(parts)));
+        lines.addAll(layout.item(advice.formatted(parts)));
       } else if (first.finding().isPresent()) {
-        lines.addAll(
-            Layout.current()
-                .forProse()
-                .item("FAILED " + parts + ": " + first.finding().get().headline()));
+        lines.addAll(layout.item("FAILED " + parts + ": " + first.finding().get().headline()));
       } else if (!(first instanceof NoProgram) && result.unsolved().size() > 1) {
-        lines.addAll(Layout.current().forProse().item("No verdict on " + parts + "."));
+        lines.addAll(layout.item("No verdict on " + parts + "."));
       }
     }
     if (!lines.isEmpty()) {
