@@ -19,22 +19,12 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /** A Java or Kotlin file with a {@code main} method, in a Maven or Gradle project. */
-public final class JvmProgram {
+public record JvmProgram(Path source, String text, JvmModule module) {
   private static final Pattern SOURCE_NAME = Pattern.compile(".*[.](java|kt)");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^\\h*package\\s+([\\p{L}\\w.`]+)");
 
   /** Matches the first line of a source file that starts itself, for example through JBang. */
   private static final Pattern SHEBANG = Pattern.compile("#!|//+usr/bin/env");
-
-  private final Path source;
-  private final String text;
-  private final JvmModule module;
-
-  private JvmProgram(Path source, String text, JvmModule module) {
-    this.source = source;
-    this.text = text;
-    this.module = module;
-  }
 
   /** Returns the program whose source is a file, or empty if the file is anything else. */
   public static Optional<JvmProgram> at(Path file) throws IOException {
