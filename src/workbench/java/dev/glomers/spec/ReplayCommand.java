@@ -63,7 +63,10 @@ public final class ReplayCommand {
       List<String> command, @Nullable UserProgram program, List<String> options) {
     List<String> words = new ArrayList<>(command);
     if (program != null) {
-      words.addAll(selectionOf(program));
+      words.addAll(List.of(program.option(), program.path().toString()));
+      if (program.binary() != null) {
+        words.addAll(List.of("--bin", program.binary()));
+      }
     }
     words.addAll(options);
     // Properties can repeat the user's changes to one of our parts, but cannot define a new part.
@@ -86,14 +89,6 @@ public final class ReplayCommand {
   /** Returns the command {@code simulate} or {@code watch} for a saved failure. */
   public static String formatSavedFailure(String command, Path file) {
     return join(List.of(PROGRAM, command, "--replay", file.toString()), null, List.of());
-  }
-
-  private static List<String> selectionOf(UserProgram program) {
-    String path = program.path().toString();
-    String binary = program.binary();
-    return binary == null
-        ? List.of(program.option(), path)
-        : List.of(program.option(), path, "--bin", binary);
   }
 
   private static List<String> settingsOf(TestSpec spec) {
