@@ -60,7 +60,7 @@ final class Workers {
       throws InterruptedException {
     ExecutorService threads =
         Executors.newFixedThreadPool(workers, task -> Tasks.newDaemon("simulation", task));
-    InterruptOnSignal signals = new InterruptOnSignal(Thread.currentThread());
+    InterruptOnSignal signals = new InterruptOnSignal();
     try {
       signals.install();
       CompletionService<Run> results = new ExecutorCompletionService<>(threads);
@@ -90,16 +90,12 @@ final class Workers {
   }
 
   /**
-   * Turns the first SIGINT or SIGTERM into an interrupt of one thread. It has no effect if the JVM
-   * leaves signals to the operating system, as it does with {@code -Xrs}.
+   * Turns the first SIGINT or SIGTERM into an interrupt of the thread that created this object. It
+   * has no effect if the JVM leaves signals to the operating system, as it does with {@code -Xrs}.
    */
   private static final class InterruptOnSignal {
-    private final Thread thread;
+    private final Thread thread = Thread.currentThread();
     private final Map<String, Object> previousHandlers = new HashMap<>();
-
-    InterruptOnSignal(Thread thread) {
-      this.thread = thread;
-    }
 
     void install() {
       for (String signal : List.of("INT", "TERM")) {
