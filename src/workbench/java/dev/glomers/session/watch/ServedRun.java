@@ -1,6 +1,7 @@
 package dev.glomers.session.watch;
 
 import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.Shrinker;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.output.diagram.SequenceDiagram;
@@ -37,22 +38,19 @@ record ServedRun(SimulatedRun simulated, EventSink sink) {
     if (!isConnected()) {
       return;
     }
-    Simulation whole = simulated.simulation();
-    Simulation explained = shrunk.map(small -> whole.testing(small.test())).orElse(whole);
-    String title =
-        simulated.title()
-            + shrunk
-                .map(
-                    small ->
-                        ", "
-                            + TestText.describeShrunk(
-                                small.test(), small.run(), failed.operations()))
-                .orElse("");
-    Explainer.explain(explained, simulated.seed(), simulated.limits())
-        .map(
-            explanation ->
-                new SequenceDiagram(title, explanation.withSourceText(SourceFiles::read)))
-        .ifPresent(diagram -> sink.sendDiagram(diagram, shrunk.isPresent()));
+    Simulation explained = simulated.simulation();
+    String title = simulated.title();
+    if (shrunk.isPresent()) {
+      Shrinker.Failure small = shrunk.get();
+      explained = explained.testing(small.test());
+      title += ", " + TestText.describeShrunk(small.test(), small.run(), failed.operations());
+    }
+    Optional<Explanation> explanation =
+        Explainer.explain(explained, simulated.seed(), simulated.limits())
+            .map(found -> found.withSourceText(SourceFiles::read));
+    if (explanation.isPresent()) {
+      sink.sendDiagram(new SequenceDiagram(title, explanation.get()), shrunk.isPresent());
+    }
   }
 
   /**
