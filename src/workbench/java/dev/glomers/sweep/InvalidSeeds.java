@@ -26,18 +26,13 @@ public final class InvalidSeeds {
       return run.gravestAnomaly();
     }
 
-    long lowestSeed() {
-      return lowestSeeds.get(0);
-    }
-
     Group merge(Group other) {
       List<Long> seeds =
           Stream.concat(lowestSeeds.stream(), other.lowestSeeds.stream())
               .sorted()
               .limit(MAX_NAMED_SEEDS)
               .toList();
-      return new Group(
-          count + other.count, seeds, lowestSeed() < other.lowestSeed() ? run : other.run);
+      return new Group(count + other.count, seeds, run.seed() < other.run.seed() ? run : other.run);
     }
 
     /** Returns a phrase such as {@code lost in seeds 1, 4, 5, 8, 9 and 12 more}. */
@@ -68,7 +63,7 @@ public final class InvalidSeeds {
     return groupsByKind.values().stream()
         .sorted(
             Comparator.comparing(Group::anomaly, AnomalyKinds.GRAVEST_FIRST)
-                .thenComparingLong(Group::lowestSeed))
+                .thenComparingLong(group -> group.run().seed()))
         .toList();
   }
 
