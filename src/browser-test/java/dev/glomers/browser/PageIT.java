@@ -122,6 +122,22 @@ class PageIT {
     assertThat(chromium.runSnapshot()).isEqualTo(run);
   }
 
+  /** The opposite order deadlocks Firefox only now and then, so this test checks the order. */
+  @Test
+  @Tag("long")
+  void pageReadsTheClockBeforeItStartsAWorker() {
+    tab.page.addInitScript(
+        """
+        window.calls = [];
+        const now = performance.now.bind(performance);
+        performance.now = () => { calls.push("clock"); return now(); };
+        window.Worker = class { constructor() { calls.push("worker"); } };
+        """);
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    tab.page.waitForFunction("calls.includes('worker')");
+    assertThat(tab.page.evaluate("calls[0]")).isEqualTo("clock");
+  }
+
   /**
    * Acts as a first-time user: picks an example, steps through it, kills a node, partitions
    * another, sends a request, traces the request's value, and reopens the run from its link.

@@ -44,6 +44,8 @@ async function simulate({ data: { code, query } }) {
 }
 
 function simulator() {
+  // Firefox can deadlock the tab if a worker is the first to read the clock, and does so while the page is painted.
+  performance.now();
   const idle = [];
   const unpacking = Promise.all([new Response(unpacked()).arrayBuffer(), new Response(unpacked(given.loader)).text().then(loader => {
     const script = URL.createObjectURL(new Blob([loader, "\nonmessage = " + simulate], { type: "text/javascript" }));
