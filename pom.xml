@@ -649,7 +649,7 @@
     </profile>
 
     <!-- -Dpage also builds target/glomers.html, the visualizer with the simulator inside. verify then tests
-         it in Chromium or Chrome, and with -Plong in Firefox too. -->
+         it in Chromium or Chrome, or with -Dbrowser=firefox in Firefox. -->
     <profile>
       <id>page</id>
       <activation>

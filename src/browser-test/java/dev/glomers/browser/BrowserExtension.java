@@ -89,10 +89,14 @@ final class BrowserExtension implements ExecutionCondition, ParameterResolver {
     private Browser launch(Tool browser) {
       LaunchOptions options =
           new LaunchOptions().setExecutablePath(browser.executable().orElseThrow());
-      // The channel moz-firefox drives an ordinary Firefox, through WebDriver BiDi.
-      return browser == Tool.FIREFOX
-          ? playwright.firefox().launch(options.setChannel("moz-firefox"))
-          : playwright.chromium().launch(options);
+      if (browser == Tool.CHROMIUM) {
+        return playwright.chromium().launch(options);
+      }
+      // This channel drives an ordinary Firefox, through WebDriver BiDi.
+      options.setChannel("moz-firefox");
+      // A scrollbar must take no room, as on a phone and in the Chromium that Playwright starts.
+      options.setFirefoxUserPrefs(Map.of("ui.useOverlayScrollbars", 1));
+      return playwright.firefox().launch(options);
     }
 
     @Override

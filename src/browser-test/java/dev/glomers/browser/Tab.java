@@ -47,7 +47,8 @@ final class Tab implements AutoCloseable {
 
   /** Opens another run of the loaded visualizer, which is faster than {@link #open}. */
   void switchTo(String fragment) {
-    page.navigate(VISUALIZER_FILE.toUri() + fragment);
+    // In Firefox, page.navigate can wait forever if only the fragment changes.
+    page.evaluate("fragment => { location.hash = fragment }", fragment);
     page.waitForFunction(
         "part => view.run?.isWhole && view.run.setting.part === part",
         fragment.replaceFirst(".*part=([^&]+).*", "$1"));
