@@ -25,6 +25,23 @@ jobs:
           init-shell: none
       - run: bash .ci/run -Plong -Dexhaustive
 
+  # The other jobs run these tests in Chrome.
+  firefox:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: ./.github/actions/test-tools
+      - run: >-
+          ./mvnw verify -Dpage -Dbrowser=firefox -Dtools.required
+          -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
+          -Dit.test='dev/glomers/browser/*IT,!SimulatorIT'
+
   sweep:
     runs-on: ubuntu-latest
     timeout-minutes: 60
