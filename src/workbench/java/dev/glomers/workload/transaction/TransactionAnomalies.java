@@ -220,7 +220,7 @@ public final class TransactionAnomalies {
           .meaning(
               "A committed write to a register is gone, and no newer write has replaced it."
                   + " A kill excuses the loss if only killed nodes had seen the write, and none of"
-                  + " them is a bean with a journal.")
+                  + " them is a simulated bean with a journal or a process with a `temporary` one.")
           .basis(
               new Requirement(
                   Source.statement("6a").byInference(), "No committed write may vanish."))
