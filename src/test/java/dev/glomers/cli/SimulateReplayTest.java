@@ -90,21 +90,23 @@ class SimulateReplayTest {
 
   @ParameterizedTest
   @CsvSource({
-    "none, glomers: 1-echo cannot run: glomers.challenge: .*none",
-    "'', glomers.challenge"
+    "challenge, none, glomers: 1-echo cannot run: glomers.challenge: .*none",
+    "challenge, '', glomers.challenge",
+    "part.workload, ecco, glomers: 1-echo cannot run: glomers.part.workload"
   })
   void invalidPropertyInASavedFailureIsReportedWithStatus2(
-      String challenge,
+      String name,
+      String value,
       String expectedPattern,
       QuarkusMainLauncher launcher,
       @TempDir Path directory)
       throws IOException {
     String saved =
         """
-        {"part": "1-echo", "seed": 1, "options": {}, "properties": {"glomers.challenge": "%s"},
+        {"part": "1-echo", "seed": 1, "options": {}, "properties": {"glomers.%s": "%s"},
         "anomaly": "", "version": ""}
         """
-            .formatted(challenge);
+            .formatted(name, value);
     Path file = Files.writeString(directory.resolve("failure.json"), saved);
     LaunchResult result = launcher.launch("simulate", "--replay", file.toString());
     assertThat(result.getErrorOutput()).containsPattern(expectedPattern);

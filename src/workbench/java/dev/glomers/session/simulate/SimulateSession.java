@@ -177,16 +177,19 @@ public final class SimulateSession {
 
   private void planTests(List<Part> parts) {
     for (Part part : parts) {
-      skipIfMisconfigured(part, () -> plannedTests.addAll(TestCase.allOf(spec, part)));
+      skipIfMisconfigured(part, () -> TestCase.allOf(spec, part).forEach(this::plan));
     }
     if (spec.has(Mode.SWARM)) {
-      // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
       warnOfOptionsThatSwarmOverrides();
-    } else {
-      for (TestCase testCase : plannedTests) {
-        SizeLimits.requireFeasible(testCase.test(), nodes.memory(testCase.part(), testCase.test()));
-      }
     }
+  }
+
+  private void plan(TestCase testCase) {
+    // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
+    if (!spec.has(Mode.SWARM)) {
+      SizeLimits.requireFeasible(testCase.test(), nodes.memory(testCase.part(), testCase.test()));
+    }
+    plannedTests.add(testCase);
   }
 
   private void warnOfOptionsThatSwarmOverrides() {
