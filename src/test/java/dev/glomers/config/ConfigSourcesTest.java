@@ -289,6 +289,14 @@ class ConfigSourcesTest {
   }
 
   @Test
+  void settingThatIsAppendedToAnotherToolsUtf16IsNotLost() throws IOException {
+    write("work/.env", "");
+    Path file = Files.writeString(root.resolve("work/.env"), "OTHER=1\n", StandardCharsets.UTF_16);
+    Files.writeString(file, "GLOMERS_GOSSIP_GUARD=10ms\n", StandardOpenOption.APPEND);
+    assertThatThrownBy(() -> valueOf(GUARD)).hasMessageContaining("save the file as UTF-8");
+  }
+
+  @Test
   void commentsInLatin1AreHarmlessInAnEnvFile() throws IOException {
     String text = "# café\nOTHER=1\t# café\nGLOMERS_GOSSIP_GUARD=1ms # café\n";
     Files.writeString(root.resolve("project/.env"), text, StandardCharsets.ISO_8859_1);

@@ -118,7 +118,7 @@ public record ConfigFile(String name, String text) {
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      // A key without ASCII and without a value sets nothing. UTF-8 after UTF-16 decodes like that.
+      // If UTF-8 is appended to a file in UTF-16, it decodes as one long key without any ASCII.
       boolean isMeaningless = properties.containsKey(line) && line.matches("\\P{ASCII}+");
       if (isMeaningless || (isMalformed(line) && isMalformed(withoutComment(line)))) {
         throw new UserError(

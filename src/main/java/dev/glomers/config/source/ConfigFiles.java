@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -200,21 +199,11 @@ public final class ConfigFiles {
       ConfigFile.read(file).parse();
       return true;
     } catch (UncheckedIOException | ConfigurationException | UserError e) {
-      if (e instanceof UserError && (isOfProject || mentionsGlomers(file))) {
+      if (e instanceof UserError && (isOfProject || TextFiles.mentionsGlomers(file))) {
         throw e;
       }
       Notice.printOnce("ignored an unreadable file: " + e.getMessage());
       return false;
-    }
-  }
-
-  private static boolean mentionsGlomers(Path file) {
-    try {
-      // UTF-16 without a byte-order mark has a NUL character beside each letter.
-      String text = TextFiles.decode(Files.readAllBytes(file)).replace("\0", "");
-      return text.toLowerCase(Locale.ROOT).contains("glomers");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +58,20 @@ public final class TextFiles {
   /** Decodes the content of a file that may be binary, or whose defects another tool reports. */
   public static String decode(byte[] content) throws IOException {
     return readAndClose(decoderOf(new ByteArrayInputStream(content)));
+  }
+
+  /**
+   * Returns whether a file in a wrong encoding is meant for Glomers, and must be refused instead of
+   * skipped. Such a file cannot be decoded, so this searches its bytes for the name.
+   */
+  public static boolean mentionsGlomers(Path file) {
+    // UTF-16 has a NUL byte beside each letter.
+    String name = "(?is).*g\0*l\0*o\0*m\0*e\0*r\0*s.*";
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1).matches(name);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Reader decoderOf(InputStream bytes) throws IOException {

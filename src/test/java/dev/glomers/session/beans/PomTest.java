@@ -34,6 +34,14 @@ class PomTest {
   }
 
   @Test
+  void pomOfAnotherProjectMayHaveAnyEncoding() throws IOException {
+    String text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?><project></project>";
+    Path file = Files.writeString(directory.resolve(Pom.NAME), text, StandardCharsets.UTF_16);
+
+    assertThat(Pom.isOfBeanProject(file)).isFalse();
+  }
+
+  @Test
   void pomInUtf16ThatDeclaresUtf8IsRejected() throws IOException {
     String text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" + PROJECT;
     Path file = Files.writeString(directory.resolve(Pom.NAME), text, StandardCharsets.UTF_16);

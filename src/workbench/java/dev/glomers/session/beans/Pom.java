@@ -66,14 +66,15 @@ final class Pom {
   /**
    * Looks only at the text, so that a project is still recognized while its POM is malformed.
    *
-   * @throws UserError if the POM is in the wrong encoding, so that its parent is unknown
+   * @throws UserError if the POM is in the wrong encoding, and mentions Glomers
    */
   static boolean isOfBeanProject(Path file) {
     try {
       String text = Files.isRegularFile(file) ? TextFiles.read(file) : "";
       return OUR_PARENT.matcher(text).find() && !GLOMERS_ITSELF.matcher(text).find();
     } catch (CharConversionException e) {
-      throw new UserError(String.valueOf(e.getMessage()));
+      UserError.throwUnless(!TextFiles.mentionsGlomers(file), String.valueOf(e.getMessage()));
+      return false;
     } catch (IOException unreadable) {
       return false;
     }
