@@ -87,6 +87,7 @@ class WorkloadOperationsTest {
       String add = workload instanceof SetWorkload ? "add " : "broadcast ";
       assertThat(describeAll(probes)).containsExactly(add + nextElement, add + (nextElement + 1));
       assertThat(workload.hasFinalOperations()).isTrue();
+      assertThat(probes.get(0)).isInstanceOf(JepsenForm.class);
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the probes fail no node that copes with the test's own operations. */
@@ -40,6 +41,17 @@ class ProbesTest {
     Run run = Simulation.of(MANY_IDLE_CLIENTS, generator(400, 30)).run(1);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.figures()).doesNotContainKey("timeouts");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"txn-rw-register, true", "txn-list-append, false"})
+  void timeoutsCountOnlyInAWorkloadThatNeedsNoQuorum(String workload, boolean counts) {
+    OfficialTest test = OfficialTest.of(workload).nodeCount(1).timeLimit(1).build();
+    NodeFactory silent =
+        node -> (cluster, on) -> on.request(Txn.class, txn -> new CompletableFuture<TxnOk>());
+
+    assertThat(Simulation.of(test, silent).run(1).figures().containsKey("timeouts"))
+        .isEqualTo(counts);
   }
 
   @Test
