@@ -19,7 +19,7 @@ public record Candidate(ProgramSettings program, Reason reason) {
       this.clause = clause;
     }
 
-    /** Returns the reason as a clause that can follow "because". */
+    /** Returns the reason as a clause of a sentence to the user. */
     public String describe() {
       return clause;
     }

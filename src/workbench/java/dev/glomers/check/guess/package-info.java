@@ -4,10 +4,11 @@
  *
  * <ol>
  *   <li><b>Programs</b> are Go main packages, Cargo binaries, Java or Kotlin files with a main
- *       method, and executable scripts with a {@code #!} line, unless they are for a shell. Tests,
- *       build output and Maelstrom's demos do not count. A program is dropped unless its source has
- *       a word such as {@code echo_ok}, or imports Maelstrom's library. The project's own library
- *       counts as the source of a short or an only program, and of one with a name like cmd/echo.
+ *       method, and executable scripts with a {@code #!} line that names no shell. Tests, build
+ *       output, Maelstrom's demos, nested repositories and stray Go files outside a module do not
+ *       count. A program is dropped unless its source has a word such as {@code echo_ok}, or
+ *       imports Maelstrom's library. The project's own library counts as the source of a short or
+ *       an only program, and of one with a name like cmd/echo.
  *   <li><b>The user's keys</b> in an edited {@code glomers.properties} win. A key such as {@code
  *       3b.go} also covers each later part of its challenge that no program's path names.
  *   <li><b>A path names a challenge</b> by a word (echo, unique, ids, broadcast, counter, kafka,
@@ -18,15 +19,16 @@
  *       uncommitted, read committed). A path that names no part asks for the first part. Paths that
  *       differ only by a number, such as efficient-1 and efficient-2, take their parts in order.
  *   <li><b>The pick</b> is the program that asks for the part with a letter, else with the most
- *       title words. Ties go to Go or Rust, then to fewer words, and then to the alphabet.
+ *       title words. Ties go to Go or Rust, then to fewer words, and then to the order of rule 1
+ *       and of the paths.
  *   <li><b>Probes</b> help a challenge whose first part has no pick. A probe is a short run with
  *       the requests of each challenge. The programs that give this challenge's typical reply then
  *       compete under rules 4 and 5, at first without those that are named for another challenge.
  *       If no program gives it, those compete that crash on its requests or mention them. A silent
- *       program is dropped if a script imports it, or if its path has a word such as template.
+ *       program is dropped if a script imports it, or if it is named only as a template or a tool.
  *   <li><b>A part without a pick borrows</b> that of the nearest earlier part of its challenge, or
- *       else of the nearest later part. If parts still have none, the first of them gets a program
- *       whose probe could not run, so that the part's test shows the cause.
+ *       else of the nearest later part. Without the user's keys, the first part that still has none
+ *       gets a program whose probe has failed, so that the part's test shows the cause.
  *   <li><b>Rivals</b> are the challenge's programs that are no pick of any of its parts. If the
  *       pick's path names the part, a rival's path must name it too. If not, a rival's path must
  *       name no part, or the same part as the pick's. A program whose path names no challenge
@@ -37,8 +39,9 @@
  *       answers only a challenge that has no program, it is misnamed, and moves to that challenge.
  *   <li><b>A script has a dry run</b> in a copy of the project before it first runs. If it changes
  *       files there without answering {@code init}, it does not run until the user names it.
- *   <li><b>The picks are saved</b> in {@code glomers.properties}, but count only once the user has
- *       edited that file. A project without programs remembers one that a command line has named.
+ *   <li><b>Picks without rivals are saved</b> in {@code glomers.properties}, but count only once
+ *       the user has edited that file. A project without programs remembers one that a command line
+ *       has named.
  * </ol>
  */
 package dev.glomers.check.guess;

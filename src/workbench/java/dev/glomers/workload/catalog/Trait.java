@@ -17,7 +17,7 @@ public enum Trait {
    */
   NEEDS_ROUND_TRIP,
 
-  /** The challenge asks nodes to tolerate message loss only from its first part with faults on. */
+  /** The parts of the challenge that come before its first part with faults need no retries. */
   LOSS_IS_A_LATER_PART,
 
   /** Each node receives a {@code topology} request before the first operation. */
