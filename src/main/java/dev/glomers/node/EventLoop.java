@@ -191,9 +191,12 @@ final class EventLoop {
     if (start != null) {
       onInit.accept(start);
     }
-    node.receive(init, arrival);
-    // Clients send requests only after init_ok, unless the node is restarting during a test.
-    if (start == null || start.reason() != NodeStart.Reason.RESTART) {
+    if (start != null && start.reason() == NodeStart.Reason.RESTART) {
+      // Maelstrom sends init as soon as it has created the process.
+      node.receive(init, Duration.ofNanos(scheduler.toSchedulerNanos(inbox.processStartNanos())));
+    } else {
+      node.receive(init, arrival);
+      // At the beginning of a test, clients send requests only after init_ok.
       clientsStartNanos = scheduler.nowNanos();
     }
   }

@@ -82,14 +82,19 @@ final class Inbox {
   private void enqueue(LineReader.Lines lines) {
     long arrivalNanos = stallDetector.recordHeartbeat();
     // The first batch may have been waiting in the pipe since the process was created. Usually it
-    // holds only init, whose age does not matter, so the slow query for that time is skipped.
+    // holds only init, whose age rarely matters, so the slow query for that time is skipped.
     if (isFirstBatch && lines.messages().size() > 1) {
-      arrivalNanos = processStartNanos.getAsLong();
+      arrivalNanos = processStartNanos();
     }
     isFirstBatch = false;
     int reservedBytes = Math.min(lines.byteCount(), CAPACITY_BYTES);
     freeBytes.acquireUninterruptibly(reservedBytes);
     batches.add(new Batch(lines.messages(), arrivalNanos, reservedBytes));
+  }
+
+  /** Returns the reading of the clock at which this process was created. The query is slow. */
+  long processStartNanos() {
+    return processStartNanos.getAsLong();
   }
 
   /** Records that the process is running, and returns whether it is catching up after a stall. */

@@ -1,10 +1,8 @@
 package dev.glomers.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.host.Restart;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,15 +11,7 @@ import java.util.Optional;
  * the reason to decide whether an existing journal belongs to the current test.
  *
  * <p>With {@code --test-count}, one Maelstrom process runs several tests, so the {@link Harness}
- * does not identify a test. The {@code init} message does, for these reasons:
- *
- * <ol>
- *   <li>Maelstrom puts a sequence number, {@code id}, in the envelope of every message. In each
- *       test it numbers the messages and the clients from 0.
- *   <li>A test with n nodes begins with n {@code init} messages, from the clients c0 to c(n - 1).
- *   <li>Maelstrom restarts a node only after all n nodes have replied, so the {@code init} of a
- *       restart has an id of at least 2n. That {@code init} also comes from a new client.
- * </ol>
+ * does not identify a test. The {@code init} message does, as {@link Restart} explains.
  *
  * @param nodeId the id that {@code init} assigns to the node
  */
@@ -35,9 +25,6 @@ record NodeStart(String nodeId, Reason reason) {
     MANUAL
   }
 
-  /** The part of a message's envelope that holds Maelstrom's sequence number for the message. */
-  private record Envelope(Optional<Long> id) {}
-
   private record Init(String nodeId, List<String> nodeIds) {}
 
   /**
@@ -47,46 +34,16 @@ record NodeStart(String nodeId, Reason reason) {
   static Optional<NodeStart> of(Message message) {
     try {
       Init init = message.body(Init.class);
-      Optional<Long> id = extractLine(message).as(Envelope.class).id();
-      Reason reason =
-          id.isEmpty() ? Reason.MANUAL : classify(id.get(), message, init.nodeIds().size());
-      return Optional.of(new NodeStart(init.nodeId(), reason));
+      return Optional.of(new NodeStart(init.nodeId(), classify(message, init.nodeIds().size())));
     } catch (RpcException malformed) {
       return Optional.empty();
     }
   }
 
-  private static Reason classify(long messageId, Message init, long nodeCount) {
-    // The init of a new test can have any id, because the nodes that were initialized sooner may
-    // already have sent messages.
-    boolean isNewTest = isFromInitialClient(init, nodeCount) || messageId < 2 * nodeCount;
-    return isNewTest ? Reason.NEW_TEST : Reason.RESTART;
-  }
-
-  /** Returns whether the sender is one of the clients that initialize the nodes of a new test. */
-  private static boolean isFromInitialClient(Message init, long nodeCount) {
-    for (long client = 0; client < nodeCount; client++) {
-      if (("c" + client).equals(init.src())) {
-        return true;
-      }
+  private static Reason classify(Message init, int nodeCount) {
+    if (init.id() == Message.NO_ID) {
+      return Reason.MANUAL;
     }
-    return false;
-  }
-
-  /**
-   * Returns the complete JSON line of a message. The message's byte array may also contain the
-   * other lines that were read in the same batch.
-   */
-  private static Json extractLine(Message message) {
-    byte[] lines = message.line();
-    int start = message.bodyOffset();
-    while (start > 0 && lines[start - 1] != '\n') {
-      start--;
-    }
-    int end = message.bodyOffset() + message.bodyLength();
-    while (end < lines.length && lines[end] != '\n') {
-      end++;
-    }
-    return Json.ofTrustedText(new String(lines, start, end - start, UTF_8).strip());
+    return Restart.isAnnouncedBy(init, nodeCount) ? Reason.RESTART : Reason.NEW_TEST;
   }
 }

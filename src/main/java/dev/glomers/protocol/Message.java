@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A received message, which may be malformed.
  *
- * <p>The envelope ({@code src}, {@code dest}) and the body's reserved fields ({@code type}, {@code
+ * <p>The addresses ({@code src}, {@code dest}) and the body's reserved fields ({@code type}, {@code
  * msg_id}, {@code in_reply_to}) are already decoded. Each of them is null if the line lacks it or
  * gives it the wrong type. The rest of the body stays as bytes until {@link #body} converts it.
  *
+ * @param id the sequence number that Maelstrom adds to each message's envelope, or {@link #NO_ID}
  * @param msgId the ID that the sender gave this request; null if the sender wants no reply
  * @param inReplyTo the ID of the request that this message answers; null if it is not a reply
  * @param line the array that contains the message's line, and possibly other lines unless the
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 // The array is shared to avoid copying each line. No code relies on comparing its contents.
 @SuppressWarnings("ArrayRecordComponent")
 public record Message(
+    long id,
     @Nullable String src,
     @Nullable String dest,
     @Nullable String type,
@@ -39,9 +41,18 @@ public record Message(
     int bodyLength,
     @Nullable String problem) {
 
+  /** The {@link #id} of a message that does not come from Maelstrom. */
+  public static final long NO_ID = -1;
+
   /** Returns a placeholder for a line that was discarded without being parsed. */
   public static Message unreadable(String problem) {
-    return new Message(null, null, null, null, null, new byte[0], 0, 0, problem);
+    return new Message(NO_ID, null, null, null, null, null, new byte[0], 0, 0, problem);
+  }
+
+  /** Returns a copy of this message with another sequence number. */
+  public Message withId(long newId) {
+    return new Message(
+        newId, src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, problem);
   }
 
   /**

@@ -49,10 +49,11 @@ public interface Challenge {
   /**
    * Returns whether the node may reply to a client that has probably timed out.
    *
-   * <p>By default the node withholds a reply to a request that may be 4.5 s old or older, and logs
-   * that it did so. The reason is that in most workloads Maelstrom closes a client after a timeout,
-   * and stops reading from a node that writes to a closed client. Return true in the workloads
-   * whose clients stay open: unique ids, transactions and {@code lin-kv}.
+   * <p>By default the node withholds a reply to a request that may be 4.5 s old or older, or that
+   * was sent before the node's restart, and logs that it did so. The reason is that in most
+   * workloads Maelstrom closes a client after a timeout, and stops reading from a node that writes
+   * to a closed client. Return true in the workloads whose clients stay open: unique ids,
+   * transactions and {@code lin-kv}.
    */
   default boolean mayReplyLate() {
     return false;

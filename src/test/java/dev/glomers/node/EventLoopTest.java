@@ -218,10 +218,18 @@ class EventLoopTest {
 
   @Test
   void replyIsWithheldIfItsRequestMayHaveWaitedThroughASlowRestart() {
-    processStartNanos = () -> System.nanoTime() - ONE_MINUTE.toNanos();
+    processStartNanos = () -> System.nanoTime() - Duration.ofSeconds(5).toNanos();
     run(PING_CHALLENGE, input(initWithId(700), ping(2)), out, ONE_MINUTE);
     assertThat(output().lines()).singleElement().asString().contains("init_ok");
     assertThat(log).singleElement().asString().contains("withheld a reply");
+  }
+
+  @Test
+  void deadlineOfARestartsInitCountsFromTheStartOfTheProcess() {
+    processStartNanos = () -> System.nanoTime() - ONE_MINUTE.toNanos();
+    run(PING_CHALLENGE, input(initWithId(700)), out, ONE_MINUTE);
+    assertThat(output()).isEmpty();
+    assertThat(log).singleElement().asString().contains("withheld a reply", "init");
   }
 
   @Test

@@ -50,7 +50,8 @@ final class HeaderScanner {
       return null;
     }
     int bodyLength = line.length - "}".length() - bodyOffset;
-    return new Message(src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, null);
+    return new Message(
+        Message.NO_ID, src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, null);
   }
 
   /** Advances past the expected text and returns true, or returns false if another text follows. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageParser {
   // The components of the Message that is being built.
+  private long id = Message.NO_ID;
   private @Nullable String src;
   private @Nullable String dest;
   private @Nullable String type;
@@ -53,10 +54,11 @@ final class MessageParser {
     reader.forEachField(
         name -> {
           switch (name) {
+            case "id" -> id = reader.peekUnsigned(); // Any other value gives Message.NO_ID.
             case "src" -> src = readString("src", reader);
             case "dest" -> dest = readString("dest", reader);
             case "body" -> readBody(reader);
-            default -> {} // Maelstrom adds an "id", which a Message does not hold.
+            default -> {}
           }
         });
     check(!reader.skipTrailingValue(), "more than one JSON value on a line");
@@ -129,6 +131,7 @@ final class MessageParser {
   }
 
   private Message toMessage(byte[] line) {
-    return new Message(src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, problem);
+    return new Message(
+        id, src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, problem);
   }
 }

@@ -57,6 +57,13 @@ public final class Node {
   /** The cluster's membership, or null until the challenge has started successfully. */
   private @Nullable Cluster cluster;
 
+  /**
+   * The {@link Message#id} of the {@code init} message if Maelstrom has restarted this node, and
+   * otherwise {@link Message#NO_ID}. After {@code init_ok}, Maelstrom redelivers the messages that
+   * it queued while the node was down, and these have lower IDs.
+   */
+  private volatile long restartId = Message.NO_ID;
+
   private final AtomicInteger pendingRequestCount = new AtomicInteger();
 
   /**
@@ -193,6 +200,9 @@ public final class Node {
     try {
       Cluster announced = announcedCluster(request.message());
       if (cluster == null) {
+        if (Restart.isAnnouncedBy(request.message(), announced.nodes().size())) {
+          restartId = request.message().id();
+        }
         startChallenge(announced);
       } else if (!cluster.equals(announced)) {
         throw new RpcException(
@@ -349,11 +359,7 @@ public final class Node {
     if (!expectsReply || sender == null || self == null) {
       return;
     }
-    // Maelstrom waits longer for the reply to init, and aborts the whole test without it.
-    boolean hasDeadline =
-        isClient(sender) && !"init".equals(message.type()) && !challenge.mayReplyLate();
-    ReplyDeadline deadline =
-        hasDeadline ? new ReplyDeadline(message, request.earliestSendTime(), nodeLog) : null;
+    ReplyDeadline deadline = isClient(sender) ? deadlineOf(request) : null;
     if (deadline != null && deadline.withholdIfLate(messenger.scheduler().now())) {
       return;
     }
@@ -372,6 +378,20 @@ public final class Node {
       messenger.transmit(self, sender, null, message.msgId(), error, deadline);
       log(text + ": " + message.excerpt());
     }
+  }
+
+  /** Returns the deadline of a client's request, or null if a late reply does no harm. */
+  private @Nullable ReplyDeadline deadlineOf(Request request) {
+    Message message = request.message();
+    boolean isInit = "init".equals(message.type());
+    // Maelstrom aborts the test without the first init_ok, but goes on without that of a restart.
+    if (isInit ? restartId == Message.NO_ID : challenge.mayReplyLate()) {
+      return null;
+    }
+    boolean isRedelivered = message.id() != Message.NO_ID && message.id() < restartId;
+    Duration maxAge = isInit ? ReplyDeadline.MAX_AGE_OF_INIT : ReplyDeadline.MAX_AGE;
+    return new ReplyDeadline(
+        message, request.earliestSendTime(), isRedelivered ? Duration.ZERO : maxAge, nodeLog);
   }
 
   /**

@@ -8,12 +8,15 @@ import java.util.function.Consumer;
 /**
  * Decides whether the reply to a client's request is too late. No other class withholds a message.
  *
- * <p>A Maelstrom client times out after 5 s. If a node replies to it later, even with an error,
- * Maelstrom stops reading that node's output. The node therefore replies only to requests that are
- * certainly younger than 4.5 s.
+ * <p>Maelstrom closes a client that has timed out. If a node replies to that client, even with an
+ * error, Maelstrom stops reading the node's output. The node therefore replies only to clients that
+ * are certainly still waiting.
  */
 public final class ReplyDeadline {
   private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** How long Maelstrom waits for the reply to {@code init}. */
+  public static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * An allowance for delays that the node cannot measure: a stall of its process that is too short
@@ -24,20 +27,24 @@ public final class ReplyDeadline {
   /** The age of a request at which the node starts to withhold the reply. */
   public static final Duration MAX_AGE = CLIENT_TIMEOUT.minus(SAFETY_MARGIN);
 
-  private static final long MAX_AGE_NANOS = MAX_AGE.toNanos();
+  /** The same for the {@code init} request of a restart. */
+  static final Duration MAX_AGE_OF_INIT = INIT_TIMEOUT.minus(SAFETY_MARGIN);
 
   private final Message request;
   private final long earliestSendNanos;
+  private final long maxAgeNanos;
   private final Consumer<String> log;
 
   /**
    * Creates the deadline of one request.
    *
    * @param earliestSendTime the earliest time at which the client may have sent the request
+   * @param maxAge zero for a request that was sent before the node's restart, at an unknown time
    */
-  ReplyDeadline(Message request, Duration earliestSendTime, Consumer<String> log) {
+  ReplyDeadline(Message request, Duration earliestSendTime, Duration maxAge, Consumer<String> log) {
     this.request = request;
     this.earliestSendNanos = earliestSendTime.toNanos();
+    this.maxAgeNanos = maxAge.toNanos();
     this.log = log;
   }
 
@@ -49,13 +56,17 @@ public final class ReplyDeadline {
    */
   public boolean withholdIfLate(Duration now) {
     long ageNanos = now.toNanos() - earliestSendNanos;
-    if (ageNanos < MAX_AGE_NANOS) {
+    if (ageNanos < maxAgeNanos) {
       return false;
     }
+    String cause =
+        maxAgeNanos == 0
+            ? "while the node was down"
+            : "after waiting up to " + Duration.ofNanos(ageNanos).toMillis() + " ms";
     log.accept(
-        "withheld a reply, because the client may have timed out after waiting up to "
-            + Duration.ofNanos(ageNanos).toMillis()
-            + " ms: "
+        "withheld a reply, because the client may have timed out "
+            + cause
+            + ": "
             + request.excerpt());
     return true;
   }

@@ -21,7 +21,7 @@ class KafkaRepliesTest {
             .formatted(type, field)
             .replace('\'', '"')
             .getBytes(StandardCharsets.UTF_8);
-    return new Message("n0", "c0", type, null, 1L, text, 0, text.length, null);
+    return new Message(Message.NO_ID, "n0", "c0", type, null, 1L, text, 0, text.length, null);
   }
 
   /** Parses the reply to a poll of key 1 from offset 3 and of key 2 from offset 0. */

@@ -23,7 +23,7 @@ class ReadResultTest {
 
   private static Message message(String body, String messages) {
     byte[] text = body.formatted(messages).replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-    return new Message("n0", "c0", "read_ok", null, 1L, text, 0, text.length, null);
+    return new Message(Message.NO_ID, "n0", "c0", "read_ok", null, 1L, text, 0, text.length, null);
   }
 
   @ParameterizedTest

@@ -35,7 +35,8 @@ class TxnTest {
             .formatted(txnField)
             .replace('\'', '"')
             .getBytes(StandardCharsets.UTF_8);
-    Message reply = new Message("n0", "c0", "txn_ok", null, 1L, text, 0, text.length, null);
+    Message reply =
+        new Message(Message.NO_ID, "n0", "c0", "txn_ok", null, 1L, text, 0, text.length, null);
     return TxnOk.parse(request, reply);
   }
 
