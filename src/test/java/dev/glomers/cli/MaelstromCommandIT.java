@@ -20,15 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code glomers maelstrom} and {@code glomers serve} against a fake Maelstrom script. */
 class MaelstromCommandIT {
   /**
-   * A fake Maelstrom that appends its arguments to the file {@code calls}. It then stores the
-   * {@code results.edn} that the test has prepared, or fails if there is none. Finally it moves
-   * {@code store/latest} to another run, as a second tester in the same directory would.
+   * A fake Maelstrom that appends its arguments to the file {@code calls}, and prints any {@code
+   * log}. It then stores the {@code results.edn} that the test has prepared, or fails if there is
+   * none. Finally it moves {@code store/latest} to another run, as a second tester in the same
+   * directory would.
    */
   private static final String FAKE_MAELSTROM =
       """
       #!/bin/sh
       echo "$@" >> calls
       echo 'INFO [jepsen test runner] jepsen.core: Relative time begins now'
+      [ ! -f log ] || cat log
       echo 'last line of the output'
       [ -f results.edn ] || exit 255
       test=store/test/$(grep -c '' calls)
@@ -39,6 +41,9 @@ class MaelstromCommandIT {
       echo '{:valid? :unknown}' > store/other/1/results.edn
       ln -sfn other/1 store/latest
       """;
+
+  private static final String PARTITION =
+      "INFO jepsen.util :nemesis :info :start-partition [:isolated {\"n1\" #{\"n0\"}}]\n";
 
   @TempDir Path directory;
 
@@ -111,9 +116,10 @@ class MaelstromCommandIT {
   @Tag("long")
   void runWhosePartitionsDropNoMessageIsAttemptedThreeTimesAndThenLabeled() throws Exception {
     prepareValidResults(0.98, 10, 10);
+    Files.writeString(directory.resolve("log"), PARTITION);
     Result result = glomers("maelstrom", "2");
     assertThat(calls()).hasSize(3);
-    assertThat(result.out()).contains(" valid, partitions had no effect");
+    assertThat(result.out()).contains(" valid, faults had no effect");
     assertThat(result.status()).isZero();
   }
 
@@ -121,9 +127,28 @@ class MaelstromCommandIT {
   @Tag("long")
   void runWhosePartitionsDropMessagesIsNotRepeated() throws Exception {
     prepareValidResults(0.98, 10, 4);
+    Files.writeString(directory.resolve("log"), PARTITION);
     Result result = glomers("maelstrom", "2");
     assertThat(calls()).hasSize(1);
     assertThat(result.out()).contains("dropped 6");
+    assertThat(result.status()).isZero();
+  }
+
+  @Test
+  @Tag("long")
+  void validRunWithAPauseIsNotRepeatedAndNamesItsSilencedNode() throws Exception {
+    prepareValidResults(0.98, 10, 10);
+    Files.writeString(
+        directory.resolve("log"),
+        """
+        INFO jepsen.util :nemesis :info :pause {"n1" :paused}
+        WARN [2027-01-01 10:00:00,000] n1 stdout - maelstrom.process Error!
+        Assert failed: Invalid dest for message {:id 1, :src "n1", :dest "c7"}
+        """);
+    Result result = glomers("maelstrom", "2", "--", "--nemesis", "pause");
+    assertThat(calls()).hasSize(1);
+    assertThat(result.out()).contains("pause 1: paused 1").doesNotContain("partition");
+    assertThat(result.err()).contains("stopped reading n1", "store/test/1");
     assertThat(result.status()).isZero();
   }
 

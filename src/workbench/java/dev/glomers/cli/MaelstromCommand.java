@@ -70,7 +70,7 @@ final class MaelstromCommand implements Callable<Integer> {
       paramLabel = "<n>",
       defaultValue = "3",
       description =
-          "Rerun a valid test whose partitions happened to have no effect, up to this many"
+          "Rerun a valid test whose faults happened to have no effect, up to this many"
               + " runs in total. Default: ${DEFAULT-VALUE}.")
   int maxAttempts;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ class MaelstromLogTest {
       """
       INFO [jepsen test runner] jepsen.core: Running test:
       INFO [jepsen test runner] jepsen.util: Relative time begins now
-      INFO [jepsen worker nemesis] jepsen.util: :nemesis :info :start [:isolated {"n1" #{"n0"}}]
+      INFO [jepsen worker nemesis] jepsen.util: :nemesis :info :start-partition [:isolated {"n1" #{"n0"}}]
       INFO [jepsen test runner] jepsen.core: Run complete, writing
       INFO [jepsen results] jepsen.store: Wrote /a b/?/store/echo/20260314T091502.318+0100/results.edn
       """;
@@ -27,6 +28,8 @@ class MaelstromLogTest {
   private static final String TEARDOWN =
       "INFO [2027-01-01 10:00:00,000] jepsen node n0 - maelstrom.db Tearing down n0";
   private static final String BAD_JSON = "clojure.lang.ExceptionInfo: not well-formed JSON:";
+  private static final String LATE_REPLY =
+      "Assert failed: Invalid dest for message {:id 1, :src \"n0\", :dest \"c7\"}";
   private static final String TIMEOUT = "clojure.lang.ExceptionInfo: Client read timeout";
 
   private final MaelstromLog log = new MaelstromLog();
@@ -36,7 +39,7 @@ class MaelstromLogTest {
     WHOLE_TEST.lines().forEach(log::add);
 
     assertThat(log.runDirectory()).contains(Path.of("store/echo/20260314T091502.318+0100"));
-    assertThat(log.partitions()).isOne();
+    assertThat(faults()).isEqualTo("partition 1: cut links 1");
     assertThat(log.phase()).isEqualTo(Phase.ANALYZING);
   }
 
@@ -46,7 +49,7 @@ class MaelstromLogTest {
     WHOLE_TEST.lines().limit(2).forEach(log::add);
 
     assertThat(log.runDirectory()).isEmpty();
-    assertThat(log.partitions()).isZero();
+    assertThat(faults()).isEmpty();
     assertThat(log.phase()).isEqualTo(Phase.RUNNING);
   }
 
@@ -153,6 +156,38 @@ class MaelstromLogTest {
     add(WARNING, BAD_JSON, FRAME, WHOLE_TEST, CRASH, TIMEOUT);
 
     assertThat(log.lastLines()).containsExactly(TIMEOUT);
+  }
+
+  @Test
+  void nodesThatWroteToClosedClientsAreNamedTogether() {
+    add(WARNING, LATE_REPLY, FRAME, WARNING.replace("n0", "n2"), LATE_REPLY, FRAME);
+    add("WARN\t[n1 stdout] maelstrom.process: Error!", BAD_JSON);
+
+    assertThat(log.describeSilencedNodes())
+        .containsExactly(
+            "Maelstrom stopped reading n1 after a line that it could not deliver",
+            "Maelstrom stopped reading n0, n2 after a message to a client that had closed");
+  }
+
+  @Test
+  void lineThatAKillCutsSilencesNoNodeButTheNextIncarnationCanBeSilenced() {
+    add(TEARDOWN.replace("Tearing down", "Killing"), WARNING, BAD_JSON);
+    assertThat(log.describeSilencedNodes()).isEmpty();
+
+    add(TEARDOWN.replace("Tearing down", "Setting up"), WARNING, LATE_REPLY);
+    assertThat(log.describeSilencedNodes()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {WHOLE_TEST, TEARDOWN})
+  void warningAfterTheEndOfTheTestSilencesNoNode(String earlierOutput) {
+    add(earlierOutput, WARNING, LATE_REPLY);
+
+    assertThat(log.describeSilencedNodes()).isEmpty();
+  }
+
+  private String faults() {
+    return log.faultEffects(new MaelstromResults(Path.of("store"), Map.of())).describe();
   }
 
   private void add(String... texts) {

@@ -62,10 +62,11 @@ class MaelstromResultsTest {
       run = Simulation.of(Parts.find().get("3c-broadcast"), test).run(1, writer.trace());
       writer.writeFiles(run, "");
     }
-    MaelstromResults results = MaelstromResults.read(store.resolve("latest"), 1);
+    MaelstromResults results = MaelstromResults.read(store.resolve("latest"));
     assertThat(results.valid()).isTrue();
     assertThat(results.failedCheckers()).isEmpty();
-    assertThat(results.partitionsHadEffect()).isTrue();
+    assertThat(results.serverMessageCount("recv-count"))
+        .isBetween(1L, results.serverMessageCount("send-count") - 1);
     Map<Figure, Double> stored = results.figures().values();
     run.measured()
         .values()
@@ -93,26 +94,8 @@ class MaelstromResultsTest {
     assertThat(results.unknown()).isTrue();
   }
 
-  @Test
-  void partitionCountsAsEffectiveOnlyIfItDroppedAMessage() throws IOException {
-    String edn = "{:net {:servers {:send-count 10 :recv-count %d}} :valid? true}";
-    assertThat(readResults(edn.formatted(9), 1).partitionsHadEffect()).isTrue();
-    assertThat(readResults(edn.formatted(10), 1).partitionsHadEffect()).isFalse();
-  }
-
-  @Test
-  void anyPartitionCountsAsEffectiveIfNodesExchangeNoMessages() throws IOException {
-    String edn = "{:net {:servers {:send-count 0 :recv-count 0}} :valid? true}";
-    assertThat(readResults(edn, 1).partitionsHadEffect()).isTrue();
-    assertThat(readResults(edn, 0).partitionsHadEffect()).isFalse();
-  }
-
   private MaelstromResults readResults(String edn) throws IOException {
-    return readResults(edn, 0);
-  }
-
-  private MaelstromResults readResults(String edn, int partitions) throws IOException {
     Files.writeString(store.resolve("results.edn"), edn);
-    return MaelstromResults.read(store, partitions);
+    return MaelstromResults.read(store);
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.session.maelstrom;
 
+import dev.glomers.simulation.fault.FaultEffects;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that the output of {@code maelstrom test} states about its latest test: the phase, the
- * number of partitions, and the directory of the results. This class is thread-safe.
+ * faults, the silenced nodes, and the directory of the results. This class is thread-safe.
  *
  * <p>Only the output identifies that directory. The link {@code store/latest} does not, because
  * every tester that shares the store moves the link.
@@ -22,9 +23,6 @@ final class MaelstromLog {
 
   private static final Pattern STACK_FRAME =
       Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
-
-  /** Matches the first line of a warning from a thread that reads a node's stdout. */
-  private static final Pattern STDOUT_WARNING = Pattern.compile("^WARN.* stdout\\W+maelstrom\\.");
 
   /** Matches the line that Maelstrom logs before it kills a node. */
   private static final Pattern TEARDOWN = Pattern.compile("maelstrom\\.db\\W+Tearing down ");
@@ -73,7 +71,8 @@ final class MaelstromLog {
   private boolean isInWarning;
   private boolean isTearingDown;
   private Phase phase = Phase.STARTING;
-  private int partitions;
+  private InjectedFaults faults = new InjectedFaults();
+  private SilencedNodes silencedNodes = new SilencedNodes();
   private @Nullable Path runDirectory;
 
   /** Takes note of the next line of the output. */
@@ -90,11 +89,9 @@ final class MaelstromLog {
       }
     }
     collectWarning(line);
-    // Maelstrom logs a partition as a map from node names to the peers that they cannot reach. The
-    // opening quote of a node name excludes an empty map, which is a partition that separates no
-    // nodes.
-    if (line.contains(":nemesis") && line.contains("[:isolated {\"")) {
-      partitions++;
+    faults.add(line);
+    if (phase.compareTo(Phase.ANALYZING) < 0 && !isTearingDown) {
+      silencedNodes.add(line);
     }
     Matcher results = WROTE_RESULTS.matcher(line);
     if (results.find()) {
@@ -108,7 +105,7 @@ final class MaelstromLog {
    */
   private void collectWarning(String line) {
     isTearingDown |= TEARDOWN.matcher(line).find();
-    isInWarning |= warning.isEmpty() && STDOUT_WARNING.matcher(line).find();
+    isInWarning |= warning.isEmpty() && SilencedNodes.STDOUT_WARNING.matcher(line).find();
     isInWarning &= !STACK_FRAME.matcher(line).matches() && !isTearingDown;
     if (isInWarning && ABSENT_RECEIVER.matcher(line).find()) {
       warning.clear();
@@ -122,7 +119,8 @@ final class MaelstromLog {
     phase = next;
     if (next == Phase.STARTING) {
       // With --test-count, this test may crash after an earlier test has written valid results.
-      partitions = 0;
+      faults = new InjectedFaults();
+      silencedNodes = new SilencedNodes();
       runDirectory = null;
       warning.clear();
       isTearingDown = false;
@@ -136,8 +134,14 @@ final class MaelstromLog {
     return phase;
   }
 
-  synchronized int partitions() {
-    return partitions;
+  /** Returns what the faults did, given the test's results. It is empty if there were no faults. */
+  synchronized FaultEffects faultEffects(MaelstromResults results) {
+    return faults.effects(
+        results.serverMessageCount("send-count"), results.serverMessageCount("recv-count"));
+  }
+
+  synchronized List<String> describeSilencedNodes() {
+    return silencedNodes.describe();
   }
 
   /**

@@ -13,7 +13,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.parser.Parseable;
@@ -24,10 +23,9 @@ import us.bpsm.edn.parser.Parsers;
  * The verdict and the measurements of a finished Maelstrom test, read from its {@code results.edn}.
  *
  * @param store the directory in which Maelstrom saved the logs and results of the test
- * @param partitions the number of injected partitions that separated at least one node from another
  * @param edn the parsed file: a map with the overall verdict and the report of each checker
  */
-record MaelstromResults(Path store, int partitions, Object edn) {
+record MaelstromResults(Path store, Object edn) {
   private static final String FILE_NAME = "results.edn";
 
   /** The keys under which Maelstrom's checkers explain a failure, in the order of preference. */
@@ -36,11 +34,11 @@ record MaelstromResults(Path store, int partitions, Object edn) {
 
   private static final double MILLIS_PER_SECOND = 1000;
 
-  static MaelstromResults read(Path store, int partitions) throws IOException {
+  static MaelstromResults read(Path store) throws IOException {
     try (Reader file = Files.newBufferedReader(store.resolve(FILE_NAME))) {
       Parseable input = Parsers.newParseable(file);
       Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
-      return new MaelstromResults(store, partitions, parser.nextValue(input));
+      return new MaelstromResults(store, parser.nextValue(input));
     }
   }
 
@@ -105,33 +103,8 @@ record MaelstromResults(Path store, int partitions, Object edn) {
     };
   }
 
-  /**
-   * Returns the number of partitions and the number of messages that they dropped, under the same
-   * keys that the simulator uses to count the effects of faults.
-   */
-  Map<String, Long> faultEffects() {
-    Map<String, Long> effects = new TreeMap<>();
-    effects.put("partition: started", (long) partitions);
-    if (droppedMessages() > 0) {
-      effects.put("partition: dropped", droppedMessages());
-    }
-    return effects;
-  }
-
-  /**
-   * Returns whether the partitions really disturbed the nodes, which by chance they may not. A
-   * partition has an effect if it drops a message. If the nodes send each other no messages at all,
-   * it is enough that a partition separated some nodes.
-   */
-  boolean partitionsHadEffect() {
-    return serverMessageCount("send-count") > 0 ? droppedMessages() > 0 : partitions > 0;
-  }
-
-  private long droppedMessages() {
-    return serverMessageCount("send-count") - serverMessageCount("recv-count");
-  }
-
-  private long serverMessageCount(String key) {
+  /** Returns a count of the messages between servers, such as {@code send-count}. */
+  long serverMessageCount(String key) {
     return lookUp(edn, "net", "servers", key) instanceof Number count ? count.longValue() : 0;
   }
 

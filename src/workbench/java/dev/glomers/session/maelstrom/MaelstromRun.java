@@ -51,6 +51,6 @@ final class MaelstromRun {
     if (directory.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(MaelstromResults.read(directory.get().toAbsolutePath(), log.partitions()));
+    return Optional.of(MaelstromResults.read(directory.get().toAbsolutePath()));
   }
 }

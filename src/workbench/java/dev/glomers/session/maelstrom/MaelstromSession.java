@@ -34,7 +34,7 @@ import java.util.Optional;
  *
  * @param extraFlags the flags for {@code maelstrom test} that override the official test's
  * @param enforceGoals whether a run fails if it misses this project's own performance goals
- * @param maxAttempts how often a valid test may run in total until its partitions have an effect
+ * @param maxAttempts how often a valid test may run in total until its faults have an effect
  */
 public record MaelstromSession(
     Maelstrom maelstrom, List<String> extraFlags, boolean enforceGoals, int maxAttempts) {
@@ -43,7 +43,7 @@ public record MaelstromSession(
   /** The result of one test on Maelstrom, with its label in the table and its exit status. */
   private enum Verdict {
     VALID("valid", ExitStatus.OK),
-    VALID_WITHOUT_PARTITION_EFFECT("valid, partitions had no effect", ExitStatus.OK),
+    VALID_WITHOUT_FAULT_EFFECT("valid, faults had no effect", ExitStatus.OK),
     OVER_GOAL("over the goal", ExitStatus.TEST_FAILED),
     OVER_LIMIT("over the limit", ExitStatus.TEST_FAILED),
     INVALID("invalid", ExitStatus.TEST_FAILED),
@@ -62,7 +62,7 @@ public record MaelstromSession(
   /**
    * Everything that the command reports about one test.
    *
-   * @param faults a description of the partitions and their effects; empty if there were none
+   * @param faults a description of the faults and their effects; empty if there were none
    * @param notes the explanations to print below the table
    */
   private record Outcome(
@@ -113,7 +113,7 @@ public record MaelstromSession(
     return extraFlags.stream().noneMatch(flag -> flag.startsWith("--bin"));
   }
 
-  /** Runs a test, and repeats it while it is valid only in a run whose partitions had no effect. */
+  /** Runs a test, and repeats it while it is valid only in a run whose faults had no effect. */
   private Outcome runTest(TestCase testCase, Path launcher)
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of("--bin", launcher.toString()));
@@ -123,7 +123,6 @@ public record MaelstromSession(
     if (runsOurLauncher() && !settings.isEmpty()) {
       Notice.print("if you run the following command yourself, it lacks your " + settings);
     }
-    boolean partitioned = !testCase.test().nemesis().isEmpty() || extraFlags.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
       printCommand(arguments);
       MaelstromRun run;
@@ -135,17 +134,20 @@ public record MaelstromSession(
       if (results.isEmpty()) {
         List<String> lastLines = run.log().lastLines();
         lastLines.forEach(line -> Layout.current().item(line).forEach(System.err::println));
-        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", adviceAfter(lastLines));
+        List<String> notes = new ArrayList<>(run.log().describeSilencedNodes());
+        notes.addAll(adviceAfter(lastLines));
+        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", notes);
       }
-      boolean inconclusive =
-          partitioned && results.get().valid() && !results.get().partitionsHadEffect();
-      Outcome outcome = evaluate(testCase, results.get(), partitioned);
+      FaultEffects faults = run.log().faultEffects(results.get());
+      List<String> silences = run.log().describeSilencedNodes();
+      boolean inconclusive = results.get().valid() && faults.provesNothing() && silences.isEmpty();
+      Outcome outcome = evaluate(testCase, results.get(), faults, silences);
       Files.writeString(
           results.get().store().resolve(ResultStore.VERDICT_FILE), outcome.verdict.label + "\n");
       if (!inconclusive || attempt >= maxAttempts) {
         return outcome;
       }
-      Notice.print("the partitions had no effect, so the test runs again");
+      Notice.print("the faults had no effect, so the test runs again");
     }
   }
 
@@ -180,7 +182,8 @@ public record MaelstromSession(
     }
   }
 
-  private Outcome evaluate(TestCase testCase, MaelstromResults results, boolean partitioned) {
+  private Outcome evaluate(
+      TestCase testCase, MaelstromResults results, FaultEffects faults, List<String> silences) {
     Figures figures = results.figures();
     List<String> overLimit = figures.overLimit(testCase.part().limit());
     List<String> overGoal = figures.overGoal(testCase.part().goal());
@@ -193,22 +196,22 @@ public record MaelstromSession(
       verdict = Verdict.OVER_LIMIT;
     } else if (enforceGoals && !overGoal.isEmpty()) {
       verdict = Verdict.OVER_GOAL;
-    } else if (partitioned && !results.partitionsHadEffect()) {
-      verdict = Verdict.VALID_WITHOUT_PARTITION_EFFECT;
+    } else if (faults.provesNothing()) {
+      verdict = Verdict.VALID_WITHOUT_FAULT_EFFECT;
     } else {
       verdict = Verdict.VALID;
     }
 
     List<String> notes = new ArrayList<>(results.failedCheckers());
+    notes.addAll(silences);
     notes.addAll(overLimit);
     notes.addAll(overGoal);
     if (results.unknown()) {
       notes.add("Maelstrom's checker gave up or crashed, so run the test again");
     }
-    if (!results.valid()) {
+    if (!results.valid() || !silences.isEmpty()) {
       notes.add("see " + results.store());
     }
-    String faults = partitioned ? new FaultEffects().add(results.faultEffects()).describe() : "";
-    return new Outcome(testCase, verdict, figures, faults, notes);
+    return new Outcome(testCase, verdict, figures, faults.describe(), notes);
   }
 }
