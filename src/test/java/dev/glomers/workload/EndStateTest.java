@@ -19,10 +19,11 @@ class EndStateTest {
     history.kill(0);
     Operation afterKills = history.invoke(0, new NoOp());
     EndState endState = history.endState();
-    assertThat(endState.incarnation(beforeKills)).isZero();
-    assertThat(endState.incarnation(betweenKills)).isEqualTo(1);
-    assertThat(endState.incarnation(afterKills)).isEqualTo(2);
-    assertThat(endState.incarnation(atOtherNode)).isZero();
+    assertThat(endState.killsAtInvocation(beforeKills)).isZero();
+    assertThat(endState.killsAtInvocation(betweenKills)).isEqualTo(1);
+    assertThat(endState.killsAtInvocation(afterKills)).isEqualTo(2);
+    assertThat(endState.killsAtInvocation(atOtherNode)).isZero();
+    assertThat(endState.killsAtCompletion(beforeKills)).as("still in flight").isEqualTo(2);
     assertThat(endState.lostStateAfter(beforeKills)).isTrue();
     assertThat(endState.lostStateAfter(betweenKills)).isTrue();
     assertThat(endState.lostStateAfter(afterKills)).isFalse();
@@ -34,7 +35,7 @@ class EndStateTest {
     history.kill(0);
     history.advanceMillis(-1);
     Operation operation = history.invoke(0, new NoOp());
-    assertThat(history.endState().incarnation(operation)).isEqualTo(1);
+    assertThat(history.endState().killsAtInvocation(operation)).isEqualTo(1);
   }
 
   @Test

@@ -43,30 +43,33 @@ public record EndState(
   }
 
   /**
-   * Returns the incarnation of the node that an operation was sent to, counted from 0: the number
-   * of times that the node had been killed when the operation was invoked.
+   * Returns how often an operation's node had been killed when the operation was invoked. If {@link
+   * #killsAtCompletion} is greater, either incarnation may have executed the operation, because a
+   * request can be redelivered after a restart.
    */
-  public int incarnation(Operation operation) {
+  public int killsAtInvocation(Operation operation) {
+    return countKills(operation, operation.invokedAtNanos());
+  }
+
+  /** Counts all kills so far for an operation that is still in flight. */
+  public int killsAtCompletion(Operation operation) {
+    return countKills(
+        operation, operation.hasEnded() ? operation.completedAtNanos() : Long.MAX_VALUE);
+  }
+
+  private int countKills(Operation operation, long untilNanos) {
     int earlierKills = 0;
     for (long killedAtNanos : killTimesOfNode(operation)) {
-      if (killedAtNanos <= operation.invokedAtNanos()) {
+      if (killedAtNanos <= untilNanos) {
         earlierKills++;
       }
     }
     return earlierKills;
   }
 
-  /**
-   * Returns how many times an operation's node had lost its state when the operation was invoked. A
-   * node without a journal loses its state at every kill, and a node with a journal never does.
-   */
-  public int stateLossesBefore(Operation operation) {
-    return durableNodes.contains(operation.node()) ? 0 : incarnation(operation);
-  }
-
   /** Returns whether an operation's node has no journal and was killed after the invocation. */
   public boolean lostStateAfter(Operation operation) {
-    boolean killedLater = incarnation(operation) < killTimesOfNode(operation).size();
+    boolean killedLater = killsAtInvocation(operation) < killTimesOfNode(operation).size();
     return killedLater && !durableNodes.contains(operation.node());
   }
 

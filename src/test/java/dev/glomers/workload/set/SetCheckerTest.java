@@ -99,6 +99,14 @@ class SetCheckerTest {
   }
 
   @Test
+  void readThatIsRedeliveredAfterAKillMayLoseAnElement() {
+    play("0 +0; 1 =0; 1 ( =");
+    history.kill(1);
+    play("1 ); 1 =0");
+    assertThat(history.anomalyKinds(checker())).isEmpty();
+  }
+
+  @Test
   void missingCountsAsAnAnomalyThatMaelstromFindsToo() {
     play("0 +0; heal 0 1 2; 1 =; 2 =0");
     assertThat(history.annotatedAnomalyKinds(checker())).containsExactly("missing");

@@ -12,7 +12,8 @@ import java.util.Map;
 /**
  * The division of a history into sessions. A session is the sequence of transactions that one
  * client sends. If the client's node is killed and has no journal, the node forgets the client's
- * earlier transactions, so a new session begins.
+ * earlier transactions, so a new session begins. A transaction that was in flight at the kill may
+ * have run before or after it, and so has a session of its own.
  */
 final class Sessions {
   /** The session of each transaction, indexed by transaction id. Sessions are numbered from 0. */
@@ -20,12 +21,8 @@ final class Sessions {
 
   private final int count;
 
-  /**
-   * The identity of a session.
-   *
-   * @param stateLosses how often the client's node had lost its state before the session began
-   */
-  private record SessionKey(int process, int stateLosses) {}
+  /** The identity of a session, with the number of kills at which its node has lost its state. */
+  private record SessionKey(int process, int killsAtInvocation, int killsAtCompletion) {}
 
   Sessions(Transactions transactions, EndState endState) {
     this.sessionByTransaction = new int[transactions.all().size()];
@@ -34,7 +31,13 @@ final class Sessions {
     for (Transaction transaction : transactions.all()) {
       Operation operation = transaction.operation();
 
-      SessionKey key = new SessionKey(operation.process(), endState.stateLossesBefore(operation));
+      SessionKey key =
+          endState.durableNodes().contains(operation.node())
+              ? new SessionKey(operation.process(), 0, 0)
+              : new SessionKey(
+                  operation.process(),
+                  endState.killsAtInvocation(operation),
+                  endState.killsAtCompletion(operation));
       sessionByTransaction[transaction.id()] =
           numbers.computeIfAbsent(key, unused -> numbers.size());
     }

@@ -220,7 +220,7 @@ public final class SetChecker implements Checker {
     for (Operation read : history.reads()) {
       Operation previousRead = lastReadByProcess.put(read.process(), read);
       if (previousRead == null
-          || endState.incarnation(previousRead) != endState.incarnation(read)) {
+          || endState.killsAtInvocation(previousRead) != endState.killsAtCompletion(read)) {
         continue;
       }
       BitSet reported = reportedByProcess.computeIfAbsent(read.process(), unused -> new BitSet());
