@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @ExtendWith(BrowserExtension.class)
 class AgreementIT {
-  private static final String SHORT_RUN = "part=3c&v=5&rate=10&nemesis=none&time-limit=4";
+  private static final String SHORT_RUN = "part=3c&v=6&rate=10&nemesis=none&time-limit=4";
 
   private final Tab tab;
   private final List<Process> processes = new ArrayList<>();
@@ -246,7 +246,7 @@ class AgreementIT {
 
   @Test
   void cappedListOfAnomaliesIsNotTakenForTheirNumber() {
-    tab.open("part=3c&v=5&solution=textbook-flooding");
+    tab.open("part=3c&v=6&solution=textbook-flooding");
     Matcher counts =
         Pattern.compile("lost (\\d+),.* missing (\\d+)").matcher(tab.page.textContent("#summary"));
     assertThat(counts.find()).isTrue();
@@ -256,7 +256,7 @@ class AgreementIT {
 
   @Test
   void failureAfterAKillNamesTheKill() {
-    tab.open("part=3b&v=5&solution=textbook&do=5 kill n1");
+    tab.open("part=3b&v=6&solution=textbook&do=5 kill n1");
     tab.assertShows("#sequence svg", "n1 was killed at 5.000 s", "A killed node loses");
   }
 
@@ -295,7 +295,7 @@ class AgreementIT {
 
   @Test
   void spaceOperatesAControlThatHasTheKeyboardsFocus() {
-    tab.open("part=3c&v=5&solution=textbook-flooding&at=4");
+    tab.open("part=3c&v=6&solution=textbook-flooding&at=4");
     tab.page.press("#summary summary", "Space");
     assertThat(tab.page.locator("#summary details")).hasAttribute("open", "");
 

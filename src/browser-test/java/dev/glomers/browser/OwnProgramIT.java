@@ -119,7 +119,7 @@ class OwnProgramIT {
     assertThat(tab.page.locator("#tunedHint").isVisible()).isEqualTo(ourTabs.contains("Tuned"));
     assertThat(tab.page.getAttribute(ECHO_CARD + " h2 a", "href"))
         .as("a card that changes no option of the official test")
-        .matches("#part=1-echo&v=5&(module|solution)=[^&]+");
+        .matches("#part=1-echo&v=6&(module|solution)=[^&]+");
     assertThat(tab.page.locator(ECHO_CARD + " :is(.hint, .suggestion)")).hasCount(0);
     clickForNewRun(ECHO_CARD + " h2 a");
     assertRunsOwn(own);

@@ -41,6 +41,7 @@ public final class PartProperties {
           "recovery",
           "no-wrap-around",
           "new-clients",
+          "simple-outages",
           "jitter",
           "stalls",
           "startup",

@@ -85,7 +85,7 @@ class ModuleReplayTest extends ModuleFixture {
     byte[] module = Files.readAllBytes(GoNodes.moduleFile());
     String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(module));
     JsonNode saved = read(savedFailure());
-    assertThat(saved.path("format").asInt()).isEqualTo(5);
+    assertThat(saved.path("format").asInt()).isEqualTo(6);
     assertThat(saved.at("/module/sha256").asText()).isEqualTo(hash);
   }
 

@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WatchInterventionTest extends WatchServerFixture {
   @Test
   void interventionDoesNotChangeEarlierEvents() {
-    assertThat(before(4.5, run(NO_FAULTS + interventions("4.5 pause n3"))))
-        .isEqualTo(before(4.5, run(NO_FAULTS)))
+    String address = NO_FAULTS + "&v=6";
+    assertThat(before(4.5, run(address + interventions("4.5 pause n3"))))
+        .isEqualTo(before(4.5, run(address)))
         .isNotEmpty();
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the server of {@code glomers watch} with a user's module. */
 class WatchModuleTest extends WatchServerFixture {
-  private static final String TEST = "part=3a&time-limit=2&rate=10&recovery=1";
+  private static final String TEST = "part=3a&v=6&time-limit=2&rate=10&recovery=1";
 
   private ServedModule served;
 

@@ -54,6 +54,14 @@ class WatchRunTest extends WatchServerFixture {
   }
 
   @Test
+  void addressOfAnEarlierVersionKeepsItsSimpleOutages() {
+    String restart = NO_FAULTS + interventions("2.5 kill n1", "5 start n1");
+    assertThat(run(restart + "&v=5"))
+        .isEqualTo(run(restart + "&v=6&simple-outages=true"))
+        .isNotEqualTo(run(restart + "&v=6"));
+  }
+
+  @Test
   void addressOfVersionOneKeepsItsOldLatencyDistribution() {
     String withLatency = NO_FAULTS + "&latency=50&latency-dist=";
     assertThat(run(withLatency + "exponential"))

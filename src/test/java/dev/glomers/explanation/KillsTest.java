@@ -71,7 +71,7 @@ class KillsTest {
    * Raft's invariants notice the loss first, so the test drops them to explain the clients' view.
    */
   @ParameterizedTest
-  @CsvSource({"lin-kv, lin-kv, 1", "lin-kv, lin-kv, 5", "txn-list-append, list-append, 1"})
+  @CsvSource({"lin-kv, lin-kv, 4", "lin-kv, lin-kv, 5", "txn-list-append, list-append, 1"})
   void killOfAllReplicasOfARaftLogInMemoryIsNamed(String partName, String challenge, long seed) {
     Part part = inMemory(partName, challenge);
     Transcript transcript = new Transcript();

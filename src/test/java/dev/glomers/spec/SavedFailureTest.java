@@ -75,6 +75,21 @@ class SavedFailureTest {
     assertThat(spec.isOfficial()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kill, 5, true",
+    "'partition,pause', 2, true",
+    "failing-sync, 5, true",
+    "partition, 5, false",
+    "kill, 6, false"
+  })
+  void failureOfAnEarlierFormatKeepsItsSimpleOutages(String nemesis, int format, boolean isSimple)
+      throws IOException {
+    String text = "{\"part\":\"4\",\"seed\":7,\"options\":{\"--nemesis\":\"%s\"},\"format\":%d}";
+    TestSpec spec = read(text.formatted(nemesis, format)).toSpec(null);
+    assertThat(spec.options().containsKey(TestOption.SIMPLE_OUTAGES)).isEqualTo(isSimple);
+  }
+
   @Test
   void errorForAnInvalidFileNamesTheFile() {
     assertThatThrownBy(() -> read("{}"))

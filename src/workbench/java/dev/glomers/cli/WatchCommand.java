@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "glomers watch 4 --go ./cmd/counter",
       "glomers watch 3d --nemesis kill --seed 7",
       "glomers watch 4 --do '3.5 kill n0' --do '4 cut n1 n2' --at 3.4",
-      "glomers watch 'http://127.0.0.1:1234/.../#part=3c-broadcast&v=5&seed=7'",
+      "glomers watch 'http://127.0.0.1:1234/.../#part=3c-broadcast&v=6&seed=7'",
     })
 @InGroup(OptionGroup.RUN)
 final class WatchCommand implements Callable<Integer> {

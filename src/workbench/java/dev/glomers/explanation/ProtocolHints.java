@@ -104,6 +104,10 @@ final class ProtocolHints {
     } else if (violation instanceof ProtocolViolation.UnknownDestination) {
       return "dest must be one of the node_ids from init, which begin at n0, the src of a request,"
           + " or a store such as seq-kv.";
+    } else if (violation instanceof ProtocolViolation.ReplyToRedelivery) {
+      return "After a restart, do not reply to a request whose id, beside src and dest, is below"
+          + " the id of init. If your library hides that id, as Maelstrom's Go library does, the"
+          + " fault is Maelstrom's, and glomers simulate excuses it.";
     } else if (violation instanceof ProtocolViolation.SecondReply reply) {
       return reply.requestType().equals("init")
           ? "Reply to init once. If your library replies for you, your handler must not."

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * below, and passes each line of the program's stdout to {@link #handleStdoutLine}.
  */
 public abstract class ProgramNode extends ServerNode {
-  /** How long Maelstrom waits for the reply to {@code init}. */
-  public static final Duration MAELSTROM_INIT_TIMEOUT = Duration.ofSeconds(10);
-
   /** How long the frames of a stack trace may take to follow the error that they belong to. */
   private static final Duration STACK_TRACE_DELAY = Duration.ofMillis(100);
 
@@ -33,8 +30,11 @@ public abstract class ProgramNode extends ServerNode {
 
   private int startCount;
 
-  /** Whether the latest incarnation has replied to {@code init}. */
+  /** Whether the test no longer waits for the latest incarnation's reply to {@code init}. */
   protected boolean ready;
+
+  /** Whether clients' requests reach the latest incarnation before it is {@link #ready}. */
+  private boolean receivesRequests;
 
   /** Whether the node was paused since the timer for {@code init} last started. */
   private boolean pausedDuringInit;
@@ -73,8 +73,16 @@ public abstract class ProgramNode extends ServerNode {
   protected final void onStart() {
     startCount++;
     ready = false;
+    receivesRequests = false;
     startProgram();
-    startInitTimer(startCount);
+    if (!mayMissInit()) {
+      startInitTimer(startCount);
+    }
+  }
+
+  @Override
+  protected final Duration initTimeout() {
+    return initTimeout;
   }
 
   @Override
@@ -123,7 +131,7 @@ public abstract class ProgramNode extends ServerNode {
   }
 
   @Override
-  protected final boolean isReady() {
+  public final boolean isReady() {
     return ready || !isAlive() || isPaused();
   }
 
@@ -132,11 +140,17 @@ public abstract class ProgramNode extends ServerNode {
     throw new Violation(violation);
   }
 
-  /** Writes a message to stdin. As in Maelstrom, clients' requests before init_ok are lost. */
+  /**
+   * Writes a message to stdin. As in Maelstrom, a restarted node gets requests before it has
+   * answered {@code init}. A request that overtakes {@code init} itself is lost.
+   */
   @Override
   public final void receive(Packet packet) {
-    if (!ready && packet.involvesClient() && !"init".equals(packet.message().type())) {
-      return;
+    if (!ready && !receivesRequests && packet.involvesClient()) {
+      if (!"init".equals(packet.message().type())) {
+        return;
+      }
+      receivesRequests = mayMissInit();
     }
     world.delivered(packet);
     String line = new String(packet.line(), StandardCharsets.UTF_8);

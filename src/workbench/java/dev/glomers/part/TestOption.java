@@ -266,6 +266,15 @@ public record TestOption<T>(
           "Open a new client after every operation with an unknown outcome, even in the"
               + " workloads in which Maelstrom keeps the client.");
 
+  public static final TestOption<Boolean> SIMPLE_OUTAGES =
+      declare(
+          "simple-outages",
+          "",
+          text -> !text.equalsIgnoreCase("false"),
+          null,
+          "Unlike Maelstrom, drop every message to a killed node and none to a paused node, and"
+              + " time kills and pauses independently.");
+
   public static final TestOption<Integer> JITTER =
       declare(
           "jitter",
@@ -402,6 +411,7 @@ public record TestOption<T>(
         RECOVERY,
         NO_WRAP_AROUND,
         NEW_CLIENTS,
+        SIMPLE_OUTAGES,
         JITTER,
         STALLS,
         STARTUP,

@@ -124,6 +124,9 @@ final class Execution {
     LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
     RandomStreams random = new RandomStreams(seed);
     world = new World(test.nodeIds(), latency, clock, random, coverage, trace);
+    if (test.find(TestOption.SIMPLE_OUTAGES).orElse(false)) {
+      world.useSimpleOutages();
+    }
     test.find(TestOption.JITTER).ifPresent(world.network()::setMaxJitterMillis);
     boolean seqKvWrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
     servers = new Servers(world, platform.nodeFactory(world), seqKvWrapsAround);

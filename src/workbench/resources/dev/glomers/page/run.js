@@ -173,7 +173,6 @@ const EVENTS = {
   paused(id) { this.become(id, "paused", " is paused."); },
   resumed(id) { this.become(id, "running", " resumes."); },
   killed(id) {
-    for (const [number, message] of this.underway) if (message.dest === id) this.arrive(number, "killed");
     this.nodes.get(id).waiting.clear();
     this.become(id, "killed", " is killed, and loses its memory.", { holds: {}, fields: {} });
   },

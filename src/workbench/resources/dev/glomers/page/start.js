@@ -80,7 +80,7 @@ function addressOfSettings() {
     if (value.trim()) next.set(name, value.trim());
     else next.delete(name);
   }
-  next.set("v", 5);
+  next.set("v", 6);
   // An address may select its solution with a property, but the dialog does not list that property.
   if (view.run.setting.solution !== "tuned") next.set("solution", view.run.setting.solution);
   next.set("nemesis", [...ui.faults.querySelectorAll(":checked")].map(each => each.value).join() || "none");

@@ -7,7 +7,7 @@
  *       and reports to the simulator's {@link HandlerListener}. {@link WrongResults} describes a
  *       handler's result that is no reply.
  *   <li>{@link Messenger} implements {@code MessageBus} on a {@link Transport}, and sends no reply
- *       after its {@link ReplyDeadline}.
+ *       after its {@link ReplyDeadline}. That deadline is stricter after a {@link Restart}.
  *   <li>{@link TimeoutEstimator} and {@link RequestAgeEstimator} estimate the network's delays.
  * </ul>
  */

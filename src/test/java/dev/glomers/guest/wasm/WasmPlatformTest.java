@@ -217,6 +217,19 @@ class WasmPlatformTest {
   }
 
   @Test
+  void nodeIsNotSilencedForAnsweringARedeliveredRequest() throws IOException {
+    List<Intervention> restart =
+        List.of(Intervention.parse("3 kill n0"), Intervention.parse("15 start n0"));
+    List<String> lines = new ArrayList<>();
+    Run run =
+        simulation(Tests.of("echo", 1, 1, 16, 0), shared("echo"))
+            .with(restart)
+            .run(1, new JsonLinesTrace(lines::add));
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(lines).anyMatch(line -> line.matches(".*\"dropped\".*\"src\":\"n0\".*"));
+  }
+
+  @Test
   @Tag("long")
   void filesSurviveAKill() throws IOException {
     List<Intervention> restarts =

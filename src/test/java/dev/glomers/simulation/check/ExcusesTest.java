@@ -275,6 +275,7 @@ class ExcusesTest {
         .timeLimit(5)
         .nemesis(List.of("kill", "pause"))
         .nemesisInterval(1)
+        .concurrency("20n")
         .availability(Optional.of("total"));
   }
 

@@ -129,8 +129,7 @@ final class ValueFacts {
    * @param countsOwnReply whether the node's reply counts even if other servers had decided it
    */
   private Optional<RecordedMessage> findTie(Transition kill, boolean countsOwnReply) {
-    // Deliveries matter only if a reply lacks the value. The network drops a message to a dead
-    // node, but a kill discards the messages in flight without an event.
+    // Deliveries matter only if a reply lacks the value.
     List<RecordedMessage> carriers = path.target().isPresent() ? path.carriers() : List.of();
     Optional<RecordedMessage> delivery =
         carriers.stream()

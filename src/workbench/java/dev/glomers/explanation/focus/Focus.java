@@ -217,7 +217,8 @@ public final class Focus {
    * node for longer than the reply was overdue. Without the pause, the reply may have been in time.
    */
   public boolean isReplyDelayedByPause() {
-    if (!(evidence instanceof ProtocolViolation.Silenced)
+    if (!(evidence instanceof ProtocolViolation.Silenced silenced)
+        || silenced.violation() instanceof ProtocolViolation.ReplyToRedelivery
         || failingCall.filter(Call::timedOut).isEmpty()) {
       return false;
     }

@@ -8,8 +8,6 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.world.World;
 import dev.glomers.support.concurrent.Tasks;
-import dev.glomers.support.error.HeapAdvice;
-import dev.glomers.support.error.UserError;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -193,11 +191,6 @@ final class ProcessNode extends ProgramNode {
   @Override
   protected void writeToStdin(Packet packet, byte[] line) {
     if (latest().stdin().add(line) > maxUnreadBytes) {
-      // A paused node cannot read, so the run ends without a verdict.
-      UserError.throwUnless(
-          !isPaused(),
-          "the messages for the paused node %s fill the memory. Lower --nemesis-interval, or %s"
-              .formatted(id(), HeapAdvice.remedy()));
       abortRun(new ProtocolViolation.NotReadingStdin(id(), maxUnreadBytes, lastStderrLines()));
     }
   }

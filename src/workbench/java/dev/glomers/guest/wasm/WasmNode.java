@@ -83,6 +83,12 @@ final class WasmNode extends ProgramNode {
     }
   }
 
+  /** Maelstrom's Go library hides the ID by which a node could recognize a redelivered request. */
+  @Override
+  protected boolean mayAnswerRedeliveries() {
+    return true;
+  }
+
   @Override
   protected void pauseProgram() {
     // A step that becomes due during the pause waits for onResume().

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * The parameters that identify a simulated run, in the form of a URL query string, such as {@code
- * part=3c-broadcast&v=5&seed=7&rate=10}. The address follows the {@code #} in a link to the
+ * part=3c-broadcast&v=6&seed=7&rate=10}. The address follows the {@code #} in a link to the
  * visualizer, and is one of the written forms of a {@link TestSpec}. A parameter may occur more
  * than once. The parameters are:
  *

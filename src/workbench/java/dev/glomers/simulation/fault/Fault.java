@@ -67,16 +67,18 @@ public enum Fault {
 
   KILL(
       "kill",
-      "Crashes a random group of nodes, and later restarts it. A node loses its memory, the"
-          + " messages in flight to it and, in the simulator, some of its unsynced writes.",
-      "writes acknowledged before they are durable, reused IDs",
+      "Crashes a random group of nodes, and later restarts it. A node loses its memory,"
+          + " [most of its messages](#nodes-that-are-down) and, in the simulator, some of its"
+          + " unsynced writes.",
+      "writes acknowledged before they are durable, reused IDs, late replies",
       NodeKind.ALL,
       InMaelstrom.IN_DEVELOPMENT,
       Injection.KILL),
 
   PAUSE(
       "pause",
-      "Suspends a random group of nodes, whose messages and timers wait.",
+      "Suspends a random group of nodes, whose timers wait, and whose messages"
+          + " [wait or are lost](#nodes-that-are-down).",
       "deposed leaders that go on, expired leases, late replies",
       NodeKind.ALL,
       InMaelstrom.IN_DEVELOPMENT,

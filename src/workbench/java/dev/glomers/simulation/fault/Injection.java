@@ -4,7 +4,9 @@ import dev.glomers.part.Figures;
 import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.ActiveFaults.Delay;
 import dev.glomers.simulation.network.ActiveFaults.Hazard;
+import dev.glomers.simulation.network.Outage;
 import dev.glomers.simulation.network.RandomDraws;
+import dev.glomers.simulation.network.RealClock;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
@@ -143,8 +145,10 @@ record Injection(BiFunction<Target, RandomGenerator, String> start, Consumer<Tar
 
   private static String killNodes(Target target, RandomGenerator random) {
     List<ServerNode> nodes = drawLiveNodes(target.killableNodes(), target.servers(), random);
+    // Real processes get only Maelstrom's kill, because their few runs should predict its verdict.
+    boolean disconnects = random.nextInt(3) == 0 && !(target.world().clock() instanceof RealClock);
     for (ServerNode node : nodes) {
-      node.kill();
+      node.kill(disconnects ? Outage.DISCONNECTION : Outage.KILL);
       target.faults().countEffect("kill: killed");
     }
     return "killed " + nodes.stream().map(ServerNode::id).toList();
@@ -155,7 +159,11 @@ record Injection(BiFunction<Target, RandomGenerator, String> start, Consumer<Tar
   }
 
   private static String pauseNodes(Target target, RandomGenerator random) {
-    List<ServerNode> nodes = drawLiveNodes(target.world().nodeIds(), target.servers(), random);
+    // Maelstrom's nemesis waits for a restart, so its pauses never make a program miss init.
+    List<ServerNode> nodes =
+        drawLiveNodes(target.world().nodeIds(), target.servers(), random).stream()
+            .filter(node -> node.isReady() || target.world().hasSimpleOutages())
+            .toList();
     for (ServerNode node : nodes) {
       node.pause();
       target.faults().countEffect("pause: paused");

@@ -13,13 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
  * The scheduler of a run's faults. It alternately starts and stops each fault of the test,
- * independently of the other faults.
+ * independently of the other faults. Only kills and pauses share a timer, which toggles one of them
+ * at random. An outage can therefore last for any number of intervals.
  *
  * <p>As in Jepsen, a fault first starts immediately, and the time until it is next started or
  * stopped is uniform between zero and twice the test's nemesis interval. The occurrences of a fault
@@ -28,6 +30,8 @@ import java.util.random.RandomGenerator;
 public final class Nemesis {
   /** The name of the permanent fault that affects the nodes which {@link #heal} leaves out. */
   private static final String PERMANENT_FAULT = "outside the core";
+
+  private static final List<Fault> OUTAGES = List.of(Fault.KILL, Fault.PAUSE);
 
   private final World world;
   private final Target target;
@@ -68,7 +72,25 @@ public final class Nemesis {
 
   /** Starts every fault of the test, and keeps stopping and restarting each at random intervals. */
   public void start() {
-    schedules.values().forEach(FaultSchedule::toggle);
+    boolean sharesTimer = schedules.keySet().containsAll(OUTAGES) && !world.hasSimpleOutages();
+    for (Fault fault : schedules.keySet()) {
+      if (!sharesTimer || !OUTAGES.contains(fault)) {
+        runTimer(List.of(fault), intervalsOf(fault, world.random()));
+      } else if (fault == Fault.KILL) {
+        runTimer(OUTAGES, intervalsOf(fault, world.random()));
+      }
+    }
+  }
+
+  /** Toggles one of the faults now, and again after each random interval. */
+  private void runTimer(List<Fault> faults, RandomGenerator random) {
+    if (frozen) {
+      return;
+    }
+    Fault fault = faults.size() == 1 ? faults.get(0) : RandomDraws.pick(faults, random);
+    Objects.requireNonNull(schedules.get(fault)).toggle();
+    long intervalNanos = (long) drawInterval(meanIntervalNanos, random);
+    world.clock().after(intervalNanos, () -> runTimer(faults, random));
   }
 
   /** Neither starts nor stops any more faults. The faults that are active stay active. */
@@ -144,13 +166,12 @@ public final class Nemesis {
     return intervals.nextDouble() * 2 * mean;
   }
 
-  /** The timer that alternately starts and stops one fault. */
+  /** The state of one fault, which is alternately started and stopped. */
   private final class FaultSchedule {
     private final String name;
     private final Injection injection;
-    private final RandomGenerator intervalRandom;
 
-    /** How often the timer has fired. The fault starts at even counts and stops at odd ones. */
+    /** How often the fault was toggled. It starts at even counts and stops at odd ones. */
     private int toggleCount;
 
     private boolean active;
@@ -158,21 +179,15 @@ public final class Nemesis {
     FaultSchedule(Fault fault) {
       name = fault.id();
       injection = fault.injection();
-      intervalRandom = intervalsOf(fault, world.random());
     }
 
     void toggle() {
-      if (frozen) {
-        return;
-      }
       if (toggleCount % 2 == 0) {
         startIfAllowed(toggleCount / 2);
       } else {
         stop();
       }
       toggleCount++;
-      long intervalNanos = (long) drawInterval(meanIntervalNanos, intervalRandom);
-      world.clock().after(intervalNanos, this::toggle);
     }
 
     private void startIfAllowed(int number) {

@@ -2,11 +2,11 @@ package dev.glomers.simulation.network;
 
 import dev.glomers.simulation.network.ActiveFaults.Delay;
 import dev.glomers.simulation.network.ActiveFaults.Hazard;
-import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -26,9 +26,9 @@ public final class Network {
   private final Clock clock;
   private final ActiveFaults faults;
   private final RandomStreams random;
-  private final Trace trace;
+  private final Packets packets;
 
-  /** The inboxes of the receivers that are currently connected, by ID. */
+  /** The inboxes of the nodes, the services and the connected clients, by ID. */
   private final Map<String, Inbox> inboxes = new HashMap<>();
 
   /** The IDs that are valid destinations. Killed nodes stay in this set; closed clients do not. */
@@ -59,12 +59,6 @@ public final class Network {
   private long messageCount;
   private long serverMessageCount;
 
-  /** The number of packets created so far. A duplicated message becomes two packets. */
-  private long packetCount;
-
-  private long deliveredPacketCount;
-  private long droppedPacketCount;
-
   /**
    * The state of a client at the moment when it closed its connection.
    *
@@ -90,7 +84,7 @@ public final class Network {
     this.latency = latency;
     this.faults = faults;
     this.random = random;
-    this.trace = trace;
+    packets = new Packets(clock, faults, trace);
   }
 
   /** Makes each later message wait for a random time below a bound; see {@link Jitter}. */
@@ -108,20 +102,50 @@ public final class Network {
     requestDelayNanos = delayNanos;
   }
 
-  /** Connects a node, service or client, so that {@code receiver} gets the packets for its ID. */
+  /**
+   * Connects a node, service or client, so that {@code receiver} gets the packets for its ID. The
+   * packets that are queued for a killed node become its backlog.
+   */
   public void connect(String id, Consumer<Packet> receiver) {
     knownIds.add(id);
-    inboxes.put(id, new Inbox(receiver));
+    Inbox inbox = new Inbox(packets, clock, faults, receiver);
+    Inbox previous = inboxes.put(id, inbox);
+    if (previous != null) {
+      inbox.inheritBacklog(previous);
+    }
+  }
+
+  /** Marks a node as down, until it resumes or connects again. */
+  public void beginOutage(String id, Outage outage) {
+    inboxOf(id).beginOutage(outage);
+  }
+
+  /** Marks a paused node as up. */
+  public void endOutage(String id) {
+    inboxOf(id).endOutage();
+  }
+
+  /** Passes a restarted node its backlog, and returns the packets for which its queue had room. */
+  public List<Packet> redeliverBacklog(String id) {
+    return inboxOf(id).redeliverBacklog();
+  }
+
+  public void dropBacklog(String id) {
+    inboxOf(id).dropBacklog();
+  }
+
+  private Inbox inboxOf(String id) {
+    return Objects.requireNonNull(inboxes.get(id));
   }
 
   /**
-   * Drops the packets that are in flight to a receiver, and all later ones until it connects again.
-   * Its ID stays a valid destination.
+   * Drops the packets that are in flight to a client, and all later ones. Its ID stays a valid
+   * destination.
    */
   public void disconnect(String id) {
     Inbox inbox = inboxes.remove(id);
     if (inbox != null) {
-      inbox.close();
+      inbox.beginOutage(Outage.DISCONNECTION);
     }
   }
 
@@ -168,7 +192,9 @@ public final class Network {
             .split();
     boolean betweenNodes = Packet.isNode(src) && Packet.isNode(dest);
     if (strikes(betweenNodes ? Hazard.LOSS : Hazard.SERVICE_LOSS, messageRandom)) {
-      drop(createPacket(src, dest, line, clock.nowNanos()), betweenNodes ? "loss" : "service-loss");
+      packets.drop(
+          packets.create(src, dest, line, clock.nowNanos()),
+          betweenNodes ? "loss" : "service-loss");
     } else if (betweenNodes) {
       boolean duplicated = strikes(Hazard.DUPLICATION, messageRandom);
       enqueue(src, dest, line, drawNodeToNodeTransit(messageRandom));
@@ -215,11 +241,11 @@ public final class Network {
     long readyNanos = jitter == null ? nowNanos : jitter.drawDepartureNanos(src, nowNanos);
     long departureNanos = stalls == null ? readyNanos : stalls.drawDepartureNanos(src, readyNanos);
     Packet packet =
-        createPacket(
+        packets.create(
             src, dest, line, departureNanos + transit.latencyNanos() + transit.extraNanos());
-    traceDelay(packet, readyNanos - nowNanos, "jitter held it back");
-    traceDelay(packet, departureNanos - readyNanos, "its sender stalled");
-    traceDelay(
+    packets.traceDelay(packet, readyNanos - nowNanos, "jitter held it back");
+    packets.traceDelay(packet, departureNanos - readyNanos, "its sender stalled");
+    packets.traceDelay(
         packet,
         transit.extraNanos(),
         Packet.isClient(src) ? "the cluster started slowly" : "a fault of the network delayed it");
@@ -237,34 +263,13 @@ public final class Network {
         });
   }
 
-  private void traceDelay(Packet packet, long delayNanos, String reason) {
-    if (delayNanos >= NANOS_PER_MS) {
-      trace.delayed(clock.nowNanos(), packet, new PacketDelay(delayNanos, reason));
-    }
-  }
-
   private void addToInbox(Packet packet) {
     Inbox inbox = inboxes.get(packet.dest());
     if (inbox != null) {
       inbox.add(packet);
     } else {
-      drop(packet, "dead");
+      packets.drop(packet, Outage.DISCONNECTION.dropReason);
     }
-  }
-
-  /** Creates the next packet and reports it to the trace as sent. */
-  private Packet createPacket(String src, String dest, byte[] line, long dueNanos) {
-    Packet packet = new Packet(packetCount++, src, dest, line, dueNanos);
-    trace.sent(clock.nowNanos(), packet);
-    return packet;
-  }
-
-  private void drop(Packet packet, String reason) {
-    droppedPacketCount++;
-    if (!packet.involvesClient()) {
-      faults.countEffect(reason + ": dropped");
-    }
-    trace.dropped(clock.nowNanos(), packet, reason);
   }
 
   /** Returns whether every packet so far was delivered, was dropped or is still in flight. */
@@ -273,7 +278,7 @@ public final class Network {
     for (Inbox inbox : inboxes.values()) {
       inFlightCount += inbox.inFlightCount();
     }
-    return packetCount == deliveredPacketCount + droppedPacketCount + inFlightCount;
+    return inFlightCount == packets.inFlightCount();
   }
 
   /**
@@ -292,7 +297,7 @@ public final class Network {
 
   /** Returns the number of packets that have been neither delivered nor dropped yet. */
   public long inFlightCount() {
-    return packetCount - deliveredPacketCount - droppedPacketCount;
+    return packets.inFlightCount();
   }
 
   /** Returns the number of messages sent so far, including those that were lost. */
@@ -303,97 +308,5 @@ public final class Network {
   /** Returns the number of messages sent so far that were neither from nor to a client. */
   public long serverMessageCount() {
     return serverMessageCount;
-  }
-
-  /**
-   * The packets that are in flight to one receiver.
-   *
-   * <p>The inbox imitates Maelstrom's reader thread, which takes the packet that is due first and
-   * <i>sleeps until that packet is due</i>. This causes head-of-line blocking: a packet that is
-   * sent during the sleep has to wait, even if it is due earlier. Partitions are checked when the
-   * reader takes a packet, not when the packet is sent or delivered.
-   */
-  private final class Inbox {
-    private final Consumer<Packet> receiver;
-
-    /** The packets that the reader has not taken yet, ordered by the time when they are due. */
-    private final PriorityQueue<Packet> queued = new PriorityQueue<>();
-
-    /** The delivery of the packet that the reader has taken, or null if the reader is idle. */
-    private @Nullable ScheduledEvent currentDelivery;
-
-    /** Whether the taken packet is being delivered right now, and so is no longer in flight. */
-    private boolean delivering;
-
-    /** The latest time at which any packet that the reader has waited for was due. */
-    private long busyUntilNanos;
-
-    Inbox(Consumer<Packet> receiver) {
-      this.receiver = receiver;
-    }
-
-    void add(Packet packet) {
-      if (currentDelivery == null) {
-        take(packet);
-      } else {
-        queued.add(packet);
-      }
-    }
-
-    /** Returns the number of undelivered packets, including the one that the reader has taken. */
-    int inFlightCount() {
-      boolean readerHoldsPacket = currentDelivery != null && !delivering;
-      return queued.size() + (readerHoldsPacket ? 1 : 0);
-    }
-
-    void close() {
-      droppedPacketCount += inFlightCount();
-      queued.clear();
-      if (currentDelivery != null) {
-        currentDelivery.cancel();
-      }
-    }
-
-    /** Takes queued packets, earliest first, until one of them is not blocked by a partition. */
-    private void takeNextPacket() {
-      currentDelivery = null;
-      while (currentDelivery == null && !queued.isEmpty()) {
-        take(queued.remove());
-      }
-    }
-
-    /** Schedules the delivery of a packet, or drops the packet if a partition blocks it. */
-    private void take(Packet packet) {
-      String partition = packet.involvesClient() ? null : faults.blockingPartition(packet);
-      if (partition == null) {
-        currentDelivery = scheduleDelivery(packet);
-      } else {
-        drop(packet, partition);
-      }
-    }
-
-    private ScheduledEvent scheduleDelivery(Packet packet) {
-      traceDelay(
-          packet,
-          busyUntilNanos - packet.dueNanos(),
-          "the network queued it behind a slower message");
-      busyUntilNanos = Math.max(busyUntilNanos, packet.dueNanos());
-      // Maelstrom rounds the time to sleep down to whole milliseconds.
-      long sleepMillis = Math.max(0, packet.dueNanos() - clock.nowNanos()) / NANOS_PER_MS;
-      return clock.after(sleepMillis * NANOS_PER_MS, () -> deliver(packet));
-    }
-
-    private void deliver(Packet packet) {
-      delivering = true;
-      // A manual loss is checked last, so that a user can drop a packet that is already in flight.
-      if (faults.consumeScheduledLoss(packet)) {
-        drop(packet, "by hand");
-      } else {
-        deliveredPacketCount++;
-        receiver.accept(packet);
-      }
-      delivering = false;
-      takeNextPacket();
-    }
   }
 }

@@ -102,8 +102,8 @@ public interface Trace {
   /**
    * Reports that a packet was lost.
    *
-   * @param reason the responsible fault, such as {@code partition} or {@code loss}, or {@code dead}
-   *     if the receiver was down
+   * @param reason the responsible fault, such as {@code partition} or {@code pause}, or {@code
+   *     dead} if the receiver was killed
    */
   default void dropped(long timeNanos, Packet packet, String reason) {}
 

@@ -118,6 +118,10 @@ public final class ClientConnection implements Connection {
     return lastCall == null ? "" : MessageType.of(lastCall.request.getClass());
   }
 
+  boolean hasTimedOut() {
+    return timedOut;
+  }
+
   /** Returns whether no request is in flight. */
   public boolean isIdle() {
     return !awaitingReply;

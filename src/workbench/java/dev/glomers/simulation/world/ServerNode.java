@@ -1,15 +1,21 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.history.Anomaly;
+import dev.glomers.protocol.Message;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.host.ReplyDeadline;
 import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Network.ClosedClient;
+import dev.glomers.simulation.network.Outage;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One object represents the node for the whole run. Each start begins a new <i>incarnation</i>:
  * one run of the node's process, with empty memory, that lasts until the next kill.
+ *
+ * <p>While the node is killed or paused, an {@link Outage} decides the fate of its messages. A
+ * restart follows Maelstrom's: new messages reach the node at once, and the backlog follows its
+ * {@code init_ok}. If that reply is late, the client closes, the backlog is lost, and the test goes
+ * on.
  *
  * <p>The simulation calls the final methods of this class, which keep the network, the trace and
  * the checkers informed. A subclass supplies the process itself, which may be an object in this JVM
@@ -31,8 +42,11 @@ public abstract class ServerNode {
   /** The simulated wall-clock time at which every run starts: 2026-01-01 at 00:00 UTC. */
   protected static final long RUN_START_EPOCH_NANOS = 1_767_225_600_000_000_000L;
 
+  /** How long Maelstrom waits for the reply to {@code init}. */
+  public static final Duration MAELSTROM_INIT_TIMEOUT = ReplyDeadline.INIT_TIMEOUT;
+
   /** Effectively no timeout: a subclass decides for itself when {@code init} takes too long. */
-  private static final Duration INIT_TIMEOUT = Duration.ofDays(1);
+  private static final Duration NO_TIMEOUT = Duration.ofDays(1);
 
   /** The environment of the run to which this node belongs. */
   protected final World world;
@@ -47,6 +61,9 @@ public abstract class ServerNode {
 
   /** The time at which the node last resumed or answered {@code init}. */
   private long recoveredAtNanos;
+
+  /** The backlog that the node received after its latest restart. */
+  private List<Packet> redelivered = List.of();
 
   /** The body of Maelstrom's {@code init} request, which gives a node its ID and all node IDs. */
   record Init(String nodeId, List<String> nodeIds) {}
@@ -77,7 +94,8 @@ public abstract class ServerNode {
   /**
    * Called when the {@code init} request to the current incarnation has completed.
    *
-   * @param failure why the request failed, or null if the node accepted it
+   * @param failure why the request failed, or null if the node accepted it or the test goes on
+   *     without a reply
    */
   protected void onInitCompleted(@Nullable Throwable failure) {}
 
@@ -94,8 +112,23 @@ public abstract class ServerNode {
   public void requireFairRun(String workload, List<Anomaly> anomalies, boolean isProbe) {}
 
   /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
-  protected boolean isReady() {
+  public boolean isReady() {
     return true;
+  }
+
+  /** Returns how long the node may take to answer {@code init}. */
+  protected Duration initTimeout() {
+    return MAELSTROM_INIT_TIMEOUT;
+  }
+
+  /** Returns whether the test goes on if the current incarnation misses {@link #initTimeout}. */
+  protected final boolean mayMissInit() {
+    return incarnation() > 0 && !world.hasSimpleOutages();
+  }
+
+  /** Returns whether the node stays audible after it answers a redelivered request too late. */
+  protected boolean mayAnswerRedeliveries() {
+    return false;
   }
 
   /**
@@ -152,18 +185,30 @@ public abstract class ServerNode {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback handles success and failure.
   private void sendInit(int incarnation) {
-    ClientConnection client = connectClient(ClientConnection.NO_PROCESS, INIT_TIMEOUT);
+    Duration timeout = mayMissInit() ? initTimeout() : NO_TIMEOUT;
+    ClientConnection client = connectClient(ClientConnection.NO_PROCESS, timeout);
     client
         .call(new Init(id, world.nodeIds()), "init_ok", reply -> reply)
         .whenComplete(
             (unused, failure) -> {
               client.close();
               if (incarnation == incarnation()) {
-                restarting = false;
-                recoveredAtNanos = nowNanos();
-                onInitCompleted(failure);
+                completeStart(client.hasTimedOut(), failure);
               }
             });
+  }
+
+  private void completeStart(boolean hasTimedOut, @Nullable Throwable failure) {
+    restarting = false;
+    recoveredAtNanos = nowNanos();
+    if (hasTimedOut) {
+      world.log(id, id + ": did not reply to the init of its restart in time");
+      world.network().dropBacklog(id);
+      onInitCompleted(null);
+    } else {
+      redelivered = world.network().redeliverBacklog(id);
+      onInitCompleted(failure);
+    }
   }
 
   /** Starts a new incarnation, and leaves it to the caller to send {@code init}. */
@@ -176,9 +221,14 @@ public abstract class ServerNode {
     traceTransition("started");
   }
 
-  /** Kills the process. Its memory and the messages that are in flight to it are lost. */
+  /** Kills the process as Maelstrom does. */
   public final void kill() {
-    world.network().disconnect(id);
+    kill(Outage.KILL);
+  }
+
+  /** Kills the process, which loses its memory. */
+  public final void kill(Outage outage) {
+    world.network().beginOutage(id, world.hasSimpleOutages() ? Outage.DISCONNECTION : outage);
     alive = false;
     restarting = true;
     paused = false;
@@ -188,8 +238,11 @@ public abstract class ServerNode {
     traceTransition("killed");
   }
 
-  /** Suspends the process. Its incoming messages and its timers wait until {@link #resume}. */
+  /** Suspends the process. Its timers and the messages in its stdin wait until {@link #resume}. */
   public final void pause() {
+    if (!world.hasSimpleOutages()) {
+      world.network().beginOutage(id, Outage.PAUSE);
+    }
     paused = true;
     onPause();
     traceTransition("paused");
@@ -197,6 +250,9 @@ public abstract class ServerNode {
 
   /** Resumes a paused process, which then handles the messages and timers that it missed. */
   public final void resume() {
+    if (paused) {
+      world.network().endOutage(id);
+    }
     paused = false;
     recoveredAtNanos = nowNanos();
     traceTransition("resumed");
@@ -258,25 +314,30 @@ public abstract class ServerNode {
    * @param length the number of bytes in the buffer, including the newline
    */
   protected final void send(String src, String dest, byte[] line, int length) {
-    ProtocolViolation violation = findAddressViolation(src, dest);
-    if (violation != null) {
+    byte[] message = Arrays.copyOf(line, length - 1);
+    ProtocolViolation violation = findAddressViolation(src, dest, message);
+    boolean isExcused =
+        violation instanceof ProtocolViolation.ReplyToRedelivery && mayAnswerRedeliveries();
+    if (violation != null && !isExcused) {
       long nowNanos = world.nowNanos();
-      world
-          .trace()
-          .rejected(
-              nowNanos, id, new Packet(-1, src, dest, Arrays.copyOf(line, length - 1), nowNanos));
+      world.trace().rejected(nowNanos, id, new Packet(-1, src, dest, message, nowNanos));
       silence(violation);
     }
     if (!world.protocolMonitor().isSilenced(id)) {
-      world.network().send(src, dest, Arrays.copyOf(line, length - 1));
+      world.network().send(src, dest, message);
     }
   }
 
-  private @Nullable ProtocolViolation findAddressViolation(String src, String dest) {
+  private @Nullable ProtocolViolation findAddressViolation(String src, String dest, byte[] line) {
     Network network = world.network();
     boolean destKnown = network.isKnown(dest);
     ClosedClient closed = destKnown ? null : network.closedClient(dest);
     if (closed != null) {
+      Optional<Message> request = findRedeliveredRequest(Codec.decode(src, dest, line));
+      if (closed.timedOut() && request.isPresent()) {
+        return new ProtocolViolation.ReplyToRedelivery(
+            id, dest, Objects.requireNonNull(request.get().type()));
+      }
       return closed.timedOut()
           ? new ProtocolViolation.LateReply(id, dest, closed.timeoutMillis())
           : new ProtocolViolation.SecondReply(id, dest, closed.lastRequestType());
@@ -285,6 +346,14 @@ public abstract class ServerNode {
       return new ProtocolViolation.UnknownSource(id, src);
     }
     return destKnown ? null : new ProtocolViolation.UnknownDestination(id, dest, world.nodeIds());
+  }
+
+  private Optional<Message> findRedeliveredRequest(Message reply) {
+    return redelivered.stream()
+        .filter(request -> request.src().equals(reply.dest()))
+        .map(Packet::message)
+        .filter(request -> Objects.equals(request.msgId(), reply.inReplyTo()))
+        .findFirst();
   }
 
   /**

@@ -79,6 +79,9 @@ public final class SimulatedNode extends ServerNode {
   /** The time at which the latest pause began, on the incarnation's monotonic clock. */
   private Duration pausedAt = Duration.ZERO;
 
+  /** The time of the run at which the latest pause ended. */
+  private long resumedAtNanos = -1;
+
   /** Creates a new challenge object for each incarnation of a node. */
   @FunctionalInterface
   public interface ChallengeFactory {
@@ -233,6 +236,7 @@ public final class SimulatedNode extends ServerNode {
 
   @Override
   protected void onResume() {
+    resumedAtNanos = nowNanos();
     while (!missedEvents.isEmpty()) {
       missedEvents.remove().run();
     }
@@ -245,9 +249,12 @@ public final class SimulatedNode extends ServerNode {
 
   @Override
   public void receive(Packet packet) {
+    // A suspended process cannot know when a message arrived, only that the pause had begun. The
+    // same holds for the overdue messages that leave the network's queue when the pause ends.
     if (isPaused()) {
-      // A suspended process cannot know when a message arrived, only that the pause had begun.
       missedEvents.add(() -> handle(packet, pausedAt));
+    } else if (nowNanos() == resumedAtNanos && packet.dueNanos() < resumedAtNanos) {
+      handle(packet, pausedAt);
     } else {
       handle(packet, Objects.requireNonNull(incarnation).now());
     }
@@ -258,7 +265,9 @@ public final class SimulatedNode extends ServerNode {
     Incarnation receiver = Objects.requireNonNull(incarnation);
     receiver.runEvent(
         () -> {
-          Message message = packet.message();
+          // Without IDs, a node cannot recognize a restart, and has no deadline for init.
+          Message message =
+              packet.message().withId(world.hasSimpleOutages() ? Message.NO_ID : packet.id());
           if (receiver.origins != null) {
             receiver.origins.beginHandling(packet.id(), message);
           }

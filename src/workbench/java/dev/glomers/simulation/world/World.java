@@ -36,6 +36,7 @@ public final class World {
   private final List<String> runtimeLogLines = new ArrayList<>();
   private final List<String> challengeLogLines = new ArrayList<>();
   private int nextClientNumber;
+  private boolean hasSimpleOutages;
   private boolean recordsOrigins;
   private LongPredicate isDetailedAt = timeNanos -> true;
   private Runnable endlessLoopListener = () -> {};
@@ -100,6 +101,18 @@ public final class World {
   public void recordOrigins(LongPredicate isDetailedAt) {
     recordsOrigins = true;
     this.isDetailedAt = isDetailedAt;
+  }
+
+  /**
+   * Replaces Maelstrom's kills and pauses with simpler ones: a killed node loses every message, a
+   * paused node loses none, and no client gives up on {@code init}.
+   */
+  public void useSimpleOutages() {
+    hasSimpleOutages = true;
+  }
+
+  public boolean hasSimpleOutages() {
+    return hasSimpleOutages;
   }
 
   boolean recordsDetailsNow() {

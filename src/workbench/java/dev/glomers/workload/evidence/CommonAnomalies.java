@@ -122,7 +122,7 @@ public final class CommonAnomalies {
           .kind("late-answer", FAILED_OPERATION, AT_ONCE)
           .meaning(
               "A node wrote to a client that had closed its connection, after its reply to"
-                  + " `init` or `topology`, or after a timeout of 5 s.")
+                  + " `init` or `topology`, or after a timeout. Maelstrom then stops reading the node.")
           .basis(
               new Requirement(
                   Source.maelstromCode("client.clj").byInference(),

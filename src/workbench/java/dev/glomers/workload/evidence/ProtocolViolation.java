@@ -262,6 +262,26 @@ public sealed interface ProtocolViolation extends Evidence {
     }
   }
 
+  /** The node answered a request that had waited for its restart, and whose client had closed. */
+  record ReplyToRedelivery(String node, String client, String requestType)
+      implements ProtocolViolation {
+    @Override
+    public AnomalyKind kind() {
+      return CommonAnomalies.LATE_ANSWER;
+    }
+
+    @Override
+    public Optional<String> closedClient() {
+      return Optional.of(client);
+    }
+
+    @Override
+    public String summary() {
+      return "%s replied to %s's %s, which was redelivered after the restart, but %s had timed out"
+          .formatted(node, client, requestType, client);
+    }
+  }
+
   /** The node wrote to a client that had received its reply and closed its connection. */
   record SecondReply(String node, String client, String requestType) implements ProtocolViolation {
     @Override

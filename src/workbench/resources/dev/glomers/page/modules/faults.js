@@ -6,7 +6,7 @@ import { joinWithAnd, toSentence } from "./wording.js";
 /** The causes of a lost message that are not partitions, by the simulator's name for them. */
 const LOSS_CAUSES = new Map([
   ["dead", "its receiver is not running"],
-  ["killed", "its receiver is killed"],
+  ["pause", "its receiver is paused, and has a full queue"],
   ["by hand", "you dropped it"],
   ["loss", "the network is dropping messages"],
   ["service-loss", "the network is dropping messages"],
