@@ -95,6 +95,18 @@ class DownNodeTest {
   }
 
   @Test
+  void outageExcusesATypeOfOperationThatHasNoProbe() {
+    Part log = Parts.find().get("5a-kafka");
+    OfficialTest test = log.tests().get(0).but().nemesis(List.of("kill", "pause")).build();
+
+    // With this seed, the node is down for most of the test, and misses the only assign.
+    Run run = Simulation.of(log, test).run(5730006);
+
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(run.unchecked()).anyMatch(text -> text.contains("no assign succeeded"));
+  }
+
+  @Test
   void nemesisDrawsKillsWithAndWithoutABacklog() {
     OfficialTest test = Tests.of("echo", 1, 20, 100, 0, "kill").but().concurrency("100").build();
     List<Integer> backlogSizes = new ArrayList<>();

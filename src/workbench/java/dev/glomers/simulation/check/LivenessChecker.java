@@ -119,8 +119,10 @@ final class LivenessChecker implements Checker {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SHORT_TEST));
       return;
     }
-    // No fault excuses the failure of probes that ran after all faults had ended.
-    if (faultsHadEffect && !(probesFailed && endState.allNodesRecovered())) {
+    // No fault excuses the failure of probes that ran after all faults had ended. Some types of
+    // operation have no probe.
+    boolean wasProbed = history.of(firstFailure.request().getClass()).anyMatch(Operation::isFinal);
+    if (faultsHadEffect && !(probesFailed && wasProbed && endState.allNodesRecovered())) {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
       return;
     }
