@@ -45,7 +45,7 @@ class OutageTest {
 
   private void restartAndRedeliver() {
     start();
-    network.redeliverBacklog("n0");
+    network.inboxOf("n0").redeliverBacklog();
     runMillis(1000);
   }
 
@@ -55,7 +55,7 @@ class OutageTest {
 
   @Test
   void killedNodeGetsNewMessagesAtItsRestartAndTenOldOnesWithTheRedelivery() {
-    network.beginOutage("n0", Outage.KILL);
+    network.inboxOf("n0").beginOutage(Outage.KILL);
     runMillis(2000);
     send("n1", 15, 1);
     runMillis(2000);
@@ -65,7 +65,7 @@ class OutageTest {
     assertThat(received).containsExactly(15L);
 
     received.clear();
-    network.redeliverBacklog("n0");
+    network.inboxOf("n0").redeliverBacklog();
     runMillis(1);
     assertThat(received).isEqualTo(ids(0, 9));
     assertThat(faults.effectCounts()).containsEntry("dead: dropped", 5L);
@@ -73,7 +73,7 @@ class OutageTest {
 
   @Test
   void firstMessageSoonAfterAKillIsLost() {
-    network.beginOutage("n0", Outage.KILL);
+    network.inboxOf("n0").beginOutage(Outage.KILL);
     send("n1", 3, 1);
     restartAndRedeliver();
     assertThat(received).isEqualTo(ids(1, 2));
@@ -82,7 +82,7 @@ class OutageTest {
   @Test
   void killLosesTheMessageThatTheReaderHoldsAndKeepsTenOfThoseInFlight() {
     send("n1", 15, 1);
-    network.beginOutage("n0", Outage.KILL);
+    network.inboxOf("n0").beginOutage(Outage.KILL);
     restartAndRedeliver();
     assertThat(received).isEqualTo(ids(1, 10));
   }
@@ -90,9 +90,9 @@ class OutageTest {
   @Test
   void secondKillBeforeTheRedeliveryLosesTheBacklog() {
     send("n1", 3, 1);
-    network.beginOutage("n0", Outage.KILL);
+    network.inboxOf("n0").beginOutage(Outage.KILL);
     start();
-    network.beginOutage("n0", Outage.KILL);
+    network.inboxOf("n0").beginOutage(Outage.KILL);
     restartAndRedeliver();
     assertThat(received).isEmpty();
   }
@@ -100,7 +100,7 @@ class OutageTest {
   @Test
   void disconnectionLosesEveryMessage() {
     send("n1", 3, 1);
-    network.beginOutage("n0", Outage.DISCONNECTION);
+    network.inboxOf("n0").beginOutage(Outage.DISCONNECTION);
     runMillis(2000);
     send("n1", 3, 1);
     restartAndRedeliver();
@@ -109,7 +109,7 @@ class OutageTest {
 
   @Test
   void pausedNodeLosesNothingWhileItsQueueDrainsIntoThePipe() {
-    network.beginOutage("n0", Outage.PAUSE);
+    network.inboxOf("n0").beginOutage(Outage.PAUSE);
     for (int i = 0; i < 50; i++) {
       send("n1", 1, 100);
       runMillis(101);
@@ -119,7 +119,7 @@ class OutageTest {
 
   @Test
   void pausedNodeLosesMessagesWhileTenWaitForTheirLatency() {
-    network.beginOutage("n0", Outage.PAUSE);
+    network.inboxOf("n0").beginOutage(Outage.PAUSE);
     send("n1", 15, 1);
     runMillis(1000);
     assertThat(received).isEqualTo(ids(0, 10));
@@ -128,14 +128,14 @@ class OutageTest {
 
   @Test
   void fullPipeKeepsTenMessagesInTheQueueUntilThePauseEnds() {
-    network.beginOutage("n0", Outage.PAUSE);
+    network.inboxOf("n0").beginOutage(Outage.PAUSE);
     send("c0", 1, 64 * 1024);
     runMillis(1);
     send("c0", 15, 1);
     runMillis(1000);
     assertThat(received).containsExactly(0L);
 
-    network.endOutage("n0");
+    network.inboxOf("n0").endOutage();
     send("c0", 1, 1);
     runMillis(1);
     assertThat(received).hasSize(12).endsWith(10L, 16L);

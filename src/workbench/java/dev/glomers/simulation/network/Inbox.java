@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While the receiver is down, its {@link Outage} bounds the queue and stops the reader.
  */
-final class Inbox {
+public final class Inbox {
   /** How long Maelstrom's reader waits for a packet before it notices that its node was killed. */
   private static final long POLL_NANOS = 1_000_000_000;
 
@@ -77,7 +77,8 @@ final class Inbox {
     return queued.size() + backlog.size() + (taken == null ? 0 : 1);
   }
 
-  void beginOutage(Outage newOutage) {
+  /** Marks the receiver as down. After a kill, the next incarnation gets a new inbox. */
+  public void beginOutage(Outage newOutage) {
     outage = newOutage;
     unreadBytes = 0;
     if (newOutage == Outage.PAUSE) {
@@ -99,7 +100,8 @@ final class Inbox {
     }
   }
 
-  void endOutage() {
+  /** Marks a paused receiver as up. */
+  public void endOutage() {
     outage = null;
     takeNextPacket();
   }
@@ -112,7 +114,7 @@ final class Inbox {
   }
 
   /** Queues as much of the backlog as there is room for, and returns those packets. */
-  List<Packet> redeliverBacklog() {
+  public List<Packet> redeliverBacklog() {
     List<Packet> redelivered = new ArrayList<>();
     while (!backlog.isEmpty() && queued.size() < Outage.KILL.queueCapacity) {
       Packet packet = backlog.remove(0);
@@ -126,7 +128,7 @@ final class Inbox {
     return redelivered;
   }
 
-  void dropBacklog() {
+  public void dropBacklog() {
     backlog.forEach(packet -> packets.drop(packet, Outage.KILL.dropReason));
     backlog.clear();
   }

@@ -4,7 +4,6 @@ import dev.glomers.simulation.network.ActiveFaults.Delay;
 import dev.glomers.simulation.network.ActiveFaults.Hazard;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -115,26 +114,8 @@ public final class Network {
     }
   }
 
-  /** Marks a node as down, until it resumes or connects again. */
-  public void beginOutage(String id, Outage outage) {
-    inboxOf(id).beginOutage(outage);
-  }
-
-  /** Marks a paused node as up. */
-  public void endOutage(String id) {
-    inboxOf(id).endOutage();
-  }
-
-  /** Passes a restarted node its backlog, and returns the packets for which its queue had room. */
-  public List<Packet> redeliverBacklog(String id) {
-    return inboxOf(id).redeliverBacklog();
-  }
-
-  public void dropBacklog(String id) {
-    inboxOf(id).dropBacklog();
-  }
-
-  private Inbox inboxOf(String id) {
+  /** Returns the inbox of a node's latest incarnation. */
+  public Inbox inboxOf(String id) {
     return Objects.requireNonNull(inboxes.get(id));
   }
 

@@ -203,10 +203,10 @@ public abstract class ServerNode {
     recoveredAtNanos = nowNanos();
     if (hasTimedOut) {
       world.log(id, id + ": did not reply to the init of its restart in time");
-      world.network().dropBacklog(id);
+      world.network().inboxOf(id).dropBacklog();
       onInitCompleted(null);
     } else {
-      redelivered = world.network().redeliverBacklog(id);
+      redelivered = world.network().inboxOf(id).redeliverBacklog();
       onInitCompleted(failure);
     }
   }
@@ -228,7 +228,10 @@ public abstract class ServerNode {
 
   /** Kills the process, which loses its memory. */
   public final void kill(Outage outage) {
-    world.network().beginOutage(id, world.hasSimpleOutages() ? Outage.DISCONNECTION : outage);
+    world
+        .network()
+        .inboxOf(id)
+        .beginOutage(world.hasSimpleOutages() ? Outage.DISCONNECTION : outage);
     alive = false;
     restarting = true;
     paused = false;
@@ -241,7 +244,7 @@ public abstract class ServerNode {
   /** Suspends the process. Its timers and the messages in its stdin wait until {@link #resume}. */
   public final void pause() {
     if (!world.hasSimpleOutages()) {
-      world.network().beginOutage(id, Outage.PAUSE);
+      world.network().inboxOf(id).beginOutage(Outage.PAUSE);
     }
     paused = true;
     onPause();
@@ -251,7 +254,7 @@ public abstract class ServerNode {
   /** Resumes a paused process, which then handles the messages and timers that it missed. */
   public final void resume() {
     if (paused) {
-      world.network().endOutage(id);
+      world.network().inboxOf(id).endOutage();
     }
     paused = false;
     recoveredAtNanos = nowNanos();
