@@ -80,12 +80,12 @@ final class Inbox {
   }
 
   private void enqueue(LineReader.Lines lines) {
-    long arrivalNanos = stallDetector.recordHeartbeat();
-    // The first batch may have been waiting in the pipe since the process was created. Usually it
-    // holds only init, whose age rarely matters, so the slow query for that time is skipped.
+    // Lines may have piled up since the process was created. Usually the first batch holds only
+    // init, so none have, and the slow query for that time is skipped.
     if (isFirstBatch && lines.messages().size() > 1) {
-      arrivalNanos = processStartNanos();
+      stallDetector.assumeStallSince(processStartNanos());
     }
+    long arrivalNanos = stallDetector.recordHeartbeat();
     isFirstBatch = false;
     int reservedBytes = Math.min(lines.byteCount(), CAPACITY_BYTES);
     freeBytes.acquireUninterruptibly(reservedBytes);

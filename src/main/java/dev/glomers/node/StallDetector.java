@@ -58,6 +58,11 @@ final class StallDetector {
     return isCatchingUp() ? stalls.element().startNanos() : nowNanos;
   }
 
+  /** Makes the next heartbeat measure its gap from a time before this detector existed. */
+  synchronized void assumeStallSince(long startNanos) {
+    lastHeartbeatNanos = startNanos;
+  }
+
   synchronized boolean isCatchingUp() {
     return !stalls.isEmpty();
   }

@@ -17,6 +17,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -222,6 +223,18 @@ class EventLoopTest {
     run(PING_CHALLENGE, input(initWithId(700), ping(2)), out, ONE_MINUTE);
     assertThat(output().lines()).singleElement().asString().contains("init_ok");
     assertThat(log).singleElement().asString().contains("withheld a reply");
+  }
+
+  @Test
+  void requestsBehindAFullPipeHaveWaitedThroughASlowRestartToo() {
+    InputStream twoBatches =
+        new SequenceInputStream(input(initWithId(700), ping(2)), input(ping(3)));
+    long sixSecondsAgo = -Duration.ofSeconds(6).toNanos();
+    Inbox inbox =
+        new Inbox(new LineReader(twoBatches, 1 << 20), log::add, () -> 0, () -> sixSecondsAgo);
+    inbox.readUntilEnd();
+    assertThat(List.of(inbox.poll(), inbox.poll()))
+        .allMatch(batch -> batch.arrivalNanos() == sixSecondsAgo);
   }
 
   @Test
