@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the restart of a program, with an echo node that runs on the virtual clock. */
 class ProgramNodeTest {
@@ -30,6 +32,9 @@ class ProgramNodeTest {
 
   private final List<String> requestsBeforeInitOk = new ArrayList<>();
   private int pausesBeforeInitOk;
+  private boolean isLenient;
+  private boolean hangsBeforeInitOk;
+  private int storeReplyCount;
 
   record Echo(Json echo) {}
 
@@ -46,7 +51,14 @@ class ProgramNodeTest {
     @Override
     protected void writeToStdin(Packet packet, byte[] line) {
       Message request = packet.message();
+      if (request.inReplyTo() != null) {
+        storeReplyCount++;
+        return;
+      }
       if (request.type().equals("echo")) {
+        if (hangsBeforeInitOk && !hasAnsweredInit) {
+          return;
+        }
         if (!hasAnsweredInit) {
           requestsBeforeInitOk.add(request.src());
         }
@@ -62,6 +74,11 @@ class ProgramNodeTest {
                 if (isAlive() && incarnation == startCount()) {
                   hasAnsweredInit = true;
                   reply(request, "");
+                  if (incarnation == 1) {
+                    write(
+                        "{'src':'n0','dest':'lin-tso','body':{'type':'ts','msg_id':1}}"
+                            .replace('\'', '"'));
+                  }
                 }
               });
     }
@@ -70,7 +87,16 @@ class ProgramNodeTest {
       String text =
           "{\"src\":\"n0\",\"dest\":\"%s\",\"body\":{\"type\":\"%s_ok\",\"in_reply_to\":%d%s}}"
               .formatted(request.src(), request.type(), request.msgId(), fields);
+      write(text);
+    }
+
+    private void write(String text) {
       handleStdoutLine(StdoutLine.of(new LineSplitter.Line(text, false)));
+    }
+
+    @Override
+    protected boolean hasLenientRestarts() {
+      return isLenient;
     }
 
     @Override
@@ -153,6 +179,28 @@ class ProgramNodeTest {
   @Test
   void testGoesOnWithoutTheInitOkOfARestart() {
     assertThat(run(ECHO, 1000, "4 kill n0", "4.1 start n0").anomalies()).isEmpty();
+  }
+
+  @Test
+  void restartThatNeverWritesAnythingIsReportedAtTheEnd() {
+    hangsBeforeInitOk = true;
+    Run run = run(ECHO, 1000, "4 kill n0", "4.1 start n0");
+    assertThat(run.gravestAnomaly().kind()).isEqualTo("no-init");
+  }
+
+  @Test
+  void lenientRestartGetsNoRequestBeforeItsFirstMessage() {
+    isLenient = true;
+    assertThat(run(ECHO, 2, "4 kill n0", "4.1 start n0").anomalies()).isEmpty();
+    assertThat(requestsBeforeInitOk).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 0"})
+  void onlyALenientRestartIsSparedTheRepliesToItsPredecessor(boolean lenient, int replyCount) {
+    isLenient = lenient;
+    run(Tests.of("echo", 1, 0, 8, 2000), 0, "0.1 kill n0", "5 start n0");
+    assertThat(storeReplyCount).isEqualTo(replyCount);
   }
 
   @Test

@@ -16,6 +16,7 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +105,30 @@ class DownNodeTest {
 
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.unchecked()).anyMatch(text -> text.contains("no assign succeeded"));
+  }
+
+  @Test
+  void nodesThatResumeTogetherLoseNoneOfEachOthersMessages() {
+    Part flooding = Parts.find().get("3b").with(Map.of("glomers.solution", "textbook-flooding"));
+    List<Long> dropTimes = new ArrayList<>();
+    List<Long> resumeTimes = new ArrayList<>();
+    Trace trace =
+        new Trace() {
+          @Override
+          public void dropped(long timeNanos, Packet packet, String reason) {
+            dropTimes.add(timeNanos);
+          }
+
+          @Override
+          public void faultEnded(long timeNanos, String fault) {
+            resumeTimes.add(timeNanos);
+          }
+        };
+
+    Simulation.of(flooding, Tests.of("broadcast", 5, 50, 8, 100, "pause")).run(2, trace);
+
+    assertThat(dropTimes).doesNotContainAnyElementsOf(resumeTimes);
+    assertThat(resumeTimes).isNotEmpty();
   }
 
   @Test

@@ -33,8 +33,8 @@ public abstract class ProgramNode extends ServerNode {
   /** Whether the test no longer waits for the latest incarnation's reply to {@code init}. */
   protected boolean ready;
 
-  /** Whether clients' requests reach the latest incarnation before it is {@link #ready}. */
-  private boolean receivesRequests;
+  /** Whether the latest incarnation has written a line to stdout. */
+  private boolean hasWritten;
 
   /** Whether the node was paused since the timer for {@code init} last started. */
   private boolean pausedDuringInit;
@@ -73,7 +73,7 @@ public abstract class ProgramNode extends ServerNode {
   protected final void onStart() {
     startCount++;
     ready = false;
-    receivesRequests = false;
+    hasWritten = false;
     startProgram();
     if (!mayMissInit()) {
       startInitTimer(startCount);
@@ -103,16 +103,23 @@ public abstract class ProgramNode extends ServerNode {
                 if (pausedDuringInit || isPaused()) {
                   startInitTimer(incarnation);
                 } else {
-                  abortRun(
-                      new ProtocolViolation.InitTimedOut(
-                          id(),
-                          initTimeout.toSeconds(),
-                          unterminatedLine(),
-                          isComputing(),
-                          lastStderrLines()));
+                  abortRun(describeInitTimeout(isComputing()));
                 }
               }
             });
+  }
+
+  /** Reports a restart that has missed {@code init}, and has never shown a sign of life. */
+  @Override
+  public final void onOperationsEnded() {
+    if (isAlive() && !isPaused() && ready && !hasWritten) {
+      world.protocolMonitor().report(describeInitTimeout(/* isComputing= */ false));
+    }
+  }
+
+  private ProtocolViolation describeInitTimeout(boolean isComputing) {
+    return new ProtocolViolation.InitTimedOut(
+        id(), initTimeout.toSeconds(), unterminatedLine(), isComputing, lastStderrLines());
   }
 
   @Override
@@ -140,17 +147,12 @@ public abstract class ProgramNode extends ServerNode {
     throw new Violation(violation);
   }
 
-  /**
-   * Writes a message to stdin. As in Maelstrom, a restarted node gets requests before it has
-   * answered {@code init}. A request that overtakes {@code init} itself is lost.
-   */
+  /** Writes a message to stdin. As in Maelstrom, a restart gets requests before its init_ok. */
   @Override
   public final void receive(Packet packet) {
-    if (!ready && !receivesRequests && packet.involvesClient()) {
-      if (!"init".equals(packet.message().type())) {
-        return;
-      }
-      receivesRequests = mayMissInit();
+    boolean takesRequests = ready || (mayMissInit() && (hasWritten || !hasLenientRestarts()));
+    if (!takesRequests && packet.involvesClient() && !"init".equals(packet.message().type())) {
+      return;
     }
     world.delivered(packet);
     String line = new String(packet.line(), StandardCharsets.UTF_8);
@@ -161,6 +163,7 @@ public abstract class ProgramNode extends ServerNode {
 
   /** Sends the message in a line of stdout, or reports why the line is not a message. */
   protected final void handleStdoutLine(StdoutLine line) {
+    hasWritten = true;
     LineDefect defect = line.defect();
     if (defect != null) {
       ProtocolViolation invalid =

@@ -284,6 +284,7 @@ final class Execution {
       counts = messageCounts();
     }
     clients.runProbes(healedNodes);
+    servers.nodes().forEach(ServerNode::onOperationsEnded);
     return checkCompleteRun(counts, healedNodes, healedNodes);
   }
 

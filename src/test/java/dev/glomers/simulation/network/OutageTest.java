@@ -45,7 +45,7 @@ class OutageTest {
 
   private void restartAndRedeliver() {
     start();
-    network.inboxOf("n0").redeliverBacklog();
+    network.inboxOf("n0").redeliverBacklog(packet -> false);
     runMillis(1000);
   }
 
@@ -65,7 +65,7 @@ class OutageTest {
     assertThat(received).containsExactly(15L);
 
     received.clear();
-    network.inboxOf("n0").redeliverBacklog();
+    network.inboxOf("n0").redeliverBacklog(packet -> false);
     runMillis(1);
     assertThat(received).isEqualTo(ids(0, 9));
     assertThat(faults.effectCounts()).containsEntry("dead: dropped", 5L);

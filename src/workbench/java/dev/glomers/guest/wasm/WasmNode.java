@@ -83,9 +83,8 @@ final class WasmNode extends ProgramNode {
     }
   }
 
-  /** Maelstrom's Go library hides the ID by which a node could recognize a redelivered request. */
   @Override
-  protected boolean mayAnswerRedeliveries() {
+  protected boolean hasLenientRestarts() {
     return true;
   }
 

@@ -172,7 +172,10 @@ record Injection(BiFunction<Target, RandomGenerator, String> start, Consumer<Tar
   }
 
   private static void resumeNodes(Target target) {
-    target.servers().nodes().filter(ServerNode::isPaused).forEach(ServerNode::resume);
+    List<ServerNode> nodes = target.servers().nodes().filter(ServerNode::isPaused).toList();
+    // The first node to resume sends at once, and must not find the others' queues still bounded.
+    nodes.forEach(node -> target.world().network().inboxOf(node.id()).endOutage());
+    nodes.forEach(ServerNode::resume);
   }
 
   /** Draws a group of the candidates as Jepsen does, and returns the members that are alive. */

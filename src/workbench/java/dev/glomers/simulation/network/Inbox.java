@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,24 +114,30 @@ public final class Inbox {
     }
   }
 
-  /** Queues as much of the backlog as there is room for, and returns those packets. */
-  public List<Packet> redeliverBacklog() {
+  /**
+   * Queues as much of the backlog as there is room for, and returns those packets.
+   *
+   * @param isLost selects packets that are dropped even if there is room
+   */
+  public List<Packet> redeliverBacklog(Predicate<Packet> isLost) {
     List<Packet> redelivered = new ArrayList<>();
-    while (!backlog.isEmpty() && queued.size() < Outage.KILL.queueCapacity) {
-      Packet packet = backlog.remove(0);
-      packets.traceDelay(
-          packet, clock.nowNanos() - packet.dueNanos(), "it is redelivered after the restart");
-      queued.add(packet);
-      redelivered.add(packet);
+    for (Packet packet : backlog) {
+      if (queued.size() >= Outage.KILL.queueCapacity || isLost.test(packet)) {
+        packets.drop(packet, Outage.KILL.dropReason);
+      } else {
+        packets.traceDelay(
+            packet, clock.nowNanos() - packet.dueNanos(), "it is redelivered after the restart");
+        queued.add(packet);
+        redelivered.add(packet);
+      }
     }
-    dropBacklog();
+    backlog.clear();
     takeNextPacket();
     return redelivered;
   }
 
   public void dropBacklog() {
-    backlog.forEach(packet -> packets.drop(packet, Outage.KILL.dropReason));
-    backlog.clear();
+    redeliverBacklog(packet -> true);
   }
 
   /**

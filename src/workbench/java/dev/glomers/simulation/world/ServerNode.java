@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +103,9 @@ public abstract class ServerNode {
   /** Called when a set-up request of the workload, such as {@code topology}, has failed. */
   public void onSetUpFailed(String requestType, Throwable failure) {}
 
+  /** Called when the clients have completed their last operations. */
+  public void onOperationsEnded() {}
+
   /**
    * Called at the end of every run.
    *
@@ -126,8 +130,14 @@ public abstract class ServerNode {
     return incarnation() > 0 && !world.hasSimpleOutages();
   }
 
-  /** Returns whether the node stays audible after it answers a redelivered request too late. */
-  protected boolean mayAnswerRedeliveries() {
+  /**
+   * Returns whether a restart spares the node the messages that a node on Maelstrom's Go library
+   * cannot handle. That library hides the ID that identifies a redelivered request, so a late reply
+   * to one is excused. It reuses its message IDs, so no reply to an earlier incarnation is
+   * redelivered. It may run a handler before it has handled {@code init}, so no request reaches the
+   * node before its first message.
+   */
+  protected boolean hasLenientRestarts() {
     return false;
   }
 
@@ -206,7 +216,9 @@ public abstract class ServerNode {
       world.network().inboxOf(id).dropBacklog();
       onInitCompleted(null);
     } else {
-      redelivered = world.network().inboxOf(id).redeliverBacklog();
+      Predicate<Packet> isLost =
+          packet -> hasLenientRestarts() && packet.message().inReplyTo() != null;
+      redelivered = world.network().inboxOf(id).redeliverBacklog(isLost);
       onInitCompleted(failure);
     }
   }
@@ -320,7 +332,7 @@ public abstract class ServerNode {
     byte[] message = Arrays.copyOf(line, length - 1);
     ProtocolViolation violation = findAddressViolation(src, dest, message);
     boolean isExcused =
-        violation instanceof ProtocolViolation.ReplyToRedelivery && mayAnswerRedeliveries();
+        violation instanceof ProtocolViolation.ReplyToRedelivery && hasLenientRestarts();
     if (violation != null && !isExcused) {
       long nowNanos = world.nowNanos();
       world.trace().rejected(nowNanos, id, new Packet(-1, src, dest, message, nowNanos));
