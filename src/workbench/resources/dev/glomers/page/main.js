@@ -286,7 +286,7 @@ const CLICKS = {
   json: () => changed(view.showsJson = !view.showsJson),
   toDiagram: () => switchView(true), toAnimation: () => switchView(false),
   verdict: () => ui.results.scrollIntoView(),
-  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: 5 }), programOf(view.run)), ui.refusal),
+  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: 6 }), programOf(view.run)), ui.refusal),
   links: event => choose(pointedAt(cluster.lines, event)?.link ?? []),
 };
 const KEYS = {

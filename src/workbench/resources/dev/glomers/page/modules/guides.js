@@ -79,7 +79,7 @@ export class Guides {
    * @param {Suggestion} [suggestion]
    */
   addressOf(part, program, suggestion) {
-    const address = withProgram(new URLSearchParams({ part, v: "5" }), program);
+    const address = withProgram(new URLSearchParams({ part, v: "6" }), program);
     if (program.isOwn) {
       return address;
     }
