@@ -121,10 +121,6 @@ public final class Replica {
     return arrivals.size();
   }
 
-  public Arrival arrival(int index) {
-    return arrivals.get(index);
-  }
-
   public int durableCount() {
     return durableCount;
   }
@@ -242,9 +238,36 @@ public final class Replica {
     }
   }
 
+  /**
+   * Returns whether an item was dropped, and a later item of its log preserves the log's length.
+   */
+  public boolean isReplaced(Arrival item) {
+    return isObsolete(arrivals.get(indexOfItem(item.log(), item.end())), version);
+  }
+
   /** Returns the number of arrivals that precede an item, whose position counts from 1. */
   public int indexOfItem(String log, int position) {
     return requireNonNull(logsByName.get(log)).itemIndexes().get(position - 1);
+  }
+
+  /**
+   * Returns the index of the first durable arrival that a peer lacks, or else the durable count.
+   * The search begins at index {@code start}, and may pass over obsolete arrivals.
+   */
+  public int firstMissingIndex(VersionVector peerVersion, int start) {
+    int index = start;
+    while (index < durableCount && peerVersion.contains(arrivals.get(index))) {
+      index++;
+    }
+    return index;
+  }
+
+  /**
+   * Makes a version vector contain the arrivals from index {@code start} to {@code end}. Obsolete
+   * arrivals may be left out.
+   */
+  public void includeIn(VersionVector peerVersion, int start, int end) {
+    arrivals.subList(start, end).forEach(peerVersion::include);
   }
 
   /**

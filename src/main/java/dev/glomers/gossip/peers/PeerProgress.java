@@ -108,11 +108,7 @@ public final class PeerProgress {
    * Returns the index of the first durable arrival that the peer may lack, or the durable count.
    */
   private int firstMissingIndex() {
-    int index = matchCount;
-    while (index < replica.durableCount() && version.contains(replica.arrival(index))) {
-      index++;
-    }
-    return index;
+    return replica.firstMissingIndex(version, matchCount);
   }
 
   /** Makes the next flush of the outbox send this peer a batch, even if no arrival is new. */
@@ -133,9 +129,9 @@ public final class PeerProgress {
    */
   void recordAck(int count) {
     int ackedCount = Math.min(count, replica.durableCount());
-    while (matchCount < ackedCount) {
-      version.include(replica.arrival(matchCount));
-      matchCount++;
+    if (matchCount < ackedCount) {
+      replica.includeIn(version, matchCount, ackedCount);
+      matchCount = ackedCount;
     }
   }
 

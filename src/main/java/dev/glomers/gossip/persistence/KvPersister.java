@@ -232,7 +232,7 @@ public final class KvPersister {
     private void writeLastChunk() {
       delayedWrite = null;
       List<Arrival> items = new ArrayList<>(openItems);
-      items.removeIf(this::isReplaced);
+      items.removeIf(replica::isReplaced);
       long bytes = items.stream().mapToLong(Arrival::encodedSize).sum();
       int arrivalCount = replica.arrivalCount();
       // A write must not separate a dropped item from its replacement.
@@ -251,17 +251,6 @@ public final class KvPersister {
           items,
           items.size() >= ITEMS_PER_CHUNK || bytes >= Arrival.FULL_PAYLOAD_BYTES,
           arrivalCount);
-    }
-
-    /**
-     * The last item of a log stays even if it is dropped, because it preserves the log's length.
-     */
-    private boolean isReplaced(Arrival item) {
-      return replica.dropsItems()
-          && item.end() < replica.length(item.log())
-          && replica.arrival(replica.indexOfItem(item.log(), item.end()))
-              instanceof Arrival.Item now
-          && now.value().isNull();
     }
 
     private boolean belongsInChunk(Arrival arrival) {

@@ -32,7 +32,7 @@ class ReplicaTest {
     replica.addIfNew(new Item("n2.1", 1, B));
     assertThat(replica.appendOwn(C)).isEqualTo(new Item("n1.1", 2, C));
     assertThat(replica.durableCount()).isEqualTo(3);
-    assertThat(List.of(replica.arrival(0), replica.arrival(1), replica.arrival(2)))
+    assertThat(replica.arrivalsAfter(0))
         .containsExactly(new Item("n1.1", 1, A), new Item("n2.1", 1, B), new Item("n1.1", 2, C));
     assertThat(replica.length("n1.1")).isEqualTo(2);
     assertThat(replica.length("n3.1")).isZero();
@@ -142,8 +142,8 @@ class ReplicaTest {
     assertThat(replica.markStable("n1.1", 1)).isFalse();
     assertThat(replica.stableLength("n1.1")).isEqualTo(2);
     assertThat(replica.durableCount()).isEqualTo(3);
-    assertThat(replica.arrival(1)).isInstanceOf(Item.class);
-    assertThat(replica.arrival(2)).isEqualTo(new StabilityNotice("n1.1", 2));
+    assertThat(replica.arrivalsAfter(1).get(0)).isInstanceOf(Item.class);
+    assertThat(replica.arrivalsAfter(2)).containsExactly(new StabilityNotice("n1.1", 2));
   }
 
   @Test
