@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Arrival.StabilityNotice;
+import dev.glomers.gossip.logs.Slots.Slot;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +16,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's copy of the replicated data: a prefix of every log, and how much of each log is
@@ -29,21 +31,30 @@ import java.util.function.BooleanSupplier;
  *           |------ durableCount = 3 --|
  *           |------ arrivalCount = 5 ---------------------|
  * }</pre>
+ *
+ * <p>An arrival keeps its index for ever, because acks count arrivals. The list is sparse, however:
+ * the replica forgets {@linkplain #isObsolete obsolete} arrivals, and never stores the dropped
+ * items that a peer or a journal has left out. Its memory therefore follows the live data.
  */
 public final class Replica {
+  /** A list with at most this many arrivals is not worth searching for obsolete ones. */
+  private static final int MIN_SWEEP_THRESHOLD = 32_768;
+
   private final Incarnations incarnations;
 
   /** Whether the application drops replaced items, in which case batches may contain gaps. */
   private final BooleanSupplier dropsItems;
 
-  /** All arrivals, oldest first. An arrival never moves, and a dropped item keeps its slot. */
-  private final List<Arrival> arrivals = new ArrayList<>();
+  /** The arrivals that the replica has not forgotten, by index. */
+  private final Slots arrivals = new Slots(slot -> slot.index);
 
-  /**
-   * The indexes of the arrivals that {@link #arrivalsAfter} has found obsolete, which they remain.
-   * Without this set, every compaction of a journal would examine all arrivals since the start.
-   */
-  private final BitSet knownObsolete = new BitSet();
+  /** The number of arrivals, including the forgotten ones. */
+  private int arrivalCount;
+
+  private final int minSweepThreshold;
+
+  /** The size of {@link #arrivals} above which the obsolete arrivals are forgotten. */
+  private int sweepThreshold;
 
   private final Map<String, Log> logsByName = new HashMap<>();
 
@@ -59,7 +70,7 @@ public final class Replica {
   /** Whether a new arrival must wait for {@link #markDurable}, instead of being durable at once. */
   private boolean tracksDurability;
 
-  /** The number of durable arrivals, which always form a prefix of {@link #arrivals}. */
+  /** The number of durable arrivals, which always form a prefix of the list. */
   private int durableCount;
 
   /** The items that will be dropped once their replacements are durable, oldest request first. */
@@ -68,19 +79,28 @@ public final class Replica {
   /** The number of arrivals that {@link #checkInvariants} has already checked. */
   private int checkedCount;
 
-  /** A log's name, and the index in {@link #arrivals} of each of the log's items, in log order. */
-  private record Log(String name, List<Integer> itemIndexes) {
+  /** The version vector of the items among those arrivals. */
+  private final VersionVector checkedVersion = new VersionVector();
+
+  /** A log's name, and the slots of its items by position. {@link #arrivals} has the same slots. */
+  private record Log(String name, Slots items) {
     Log(String name) {
-      this(name, new ArrayList<>());
+      this(name, new Slots(slot -> slot.arrival.end()));
     }
   }
 
-  /** A request to drop the arrival at {@code index} once {@code requiredCount} are durable. */
-  private record PendingDrop(int index, int requiredCount) {}
+  /** A request to drop an item once {@code requiredCount} arrivals are durable. */
+  private record PendingDrop(Slot slot, int requiredCount) {}
 
   public Replica(Incarnations incarnations, BooleanSupplier dropsItems) {
+    this(incarnations, dropsItems, MIN_SWEEP_THRESHOLD);
+  }
+
+  Replica(Incarnations incarnations, BooleanSupplier dropsItems, int minSweepThreshold) {
     this.incarnations = incarnations;
     this.dropsItems = dropsItems;
+    this.minSweepThreshold = minSweepThreshold;
+    sweepThreshold = minSweepThreshold;
   }
 
   public Incarnations incarnations() {
@@ -118,7 +138,7 @@ public final class Replica {
 
   /** Returns the number of arrivals, durable or not. */
   public int arrivalCount() {
-    return arrivals.size();
+    return arrivalCount;
   }
 
   public int durableCount() {
@@ -126,7 +146,7 @@ public final class Replica {
   }
 
   public boolean isAllDurable() {
-    return durableCount == arrivals.size();
+    return durableCount == arrivalCount;
   }
 
   /** Returns the version vector of the durable arrivals. Callers must not modify it. */
@@ -147,15 +167,15 @@ public final class Replica {
   }
 
   /**
-   * Adds an item to its log. If earlier items are missing because the sender had dropped them, null
-   * items fill the gap.
+   * Adds an item to its log. If earlier items are missing because the sender had dropped them, they
+   * count as held, and as dropped.
    *
    * @return false if this replica holds the item already
    * @throws IllegalStateException if there is a gap although the application never drops items
    */
   public boolean addIfNew(Item item) {
     Log log = logsByName.computeIfAbsent(item.log(), Log::new);
-    int nextPosition = log.itemIndexes().size() + 1;
+    int nextPosition = length(item.log()) + 1;
     if (item.end() < nextPosition) {
       return false;
     }
@@ -164,20 +184,13 @@ public final class Replica {
           "gap in log %s: expected item %d but received item %d"
               .formatted(item.log(), nextPosition, item.end()));
     }
-    for (int position = nextPosition; position < item.end(); position++) {
-      appendItem(log, Json.NULL);
-    }
-    appendItem(log, item.value());
-    return true;
-  }
-
-  private void appendItem(Log log, Json value) {
-    Item item = new Item(log.name(), log.itemIndexes().size() + 1, value);
-    if (item.end() == 1) {
+    if (nextPosition == 1) {
       incarnations.observe(log.name());
     }
-    log.itemIndexes().add(arrivals.size());
-    appendArrival(item);
+    // All items share the log's copy of its name.
+    Item stored = new Item(log.name(), item.end(), item.value());
+    log.items().add(appendArrival(stored, item.end() - nextPosition));
+    return true;
   }
 
   /**
@@ -188,16 +201,36 @@ public final class Replica {
     if (end <= stableLength(log)) {
       return false;
     }
-    appendArrival(new StabilityNotice(log, end));
+    appendArrival(new StabilityNotice(log, end), 0);
     return true;
   }
 
-  private void appendArrival(Arrival arrival) {
-    version.include(arrival);
-    arrivals.add(arrival);
-    if (!tracksDurability) {
-      durableCount++;
+  /** Appends an arrival, after leaving out the indexes of some dropped items. */
+  private Slot appendArrival(Arrival arrival, int gap) {
+    if (arrivals.size() > sweepThreshold) {
+      forgetObsoleteArrivals();
     }
+    arrivalCount = Math.addExact(arrivalCount, gap + 1);
+    Slot slot = new Slot(arrivalCount - 1, arrival);
+    arrivals.add(slot);
+    version.include(arrival);
+    if (!tracksDurability) {
+      durableCount = arrivalCount;
+    }
+    return slot;
+  }
+
+  /** The list must double before the next sweep, so each arrival costs constant time. */
+  private void forgetObsoleteArrivals() {
+    Predicate<Slot> isObsolete = slot -> isObsolete(slot.arrival, durableVersion);
+    arrivals.removeIf(isObsolete);
+    logsByName.values().forEach(log -> log.items().removeIf(isObsolete));
+    sweepThreshold = Math.max(minSweepThreshold, 2 * arrivals.size());
+  }
+
+  /** Returns the number of arrivals that take up memory. */
+  int storedCount() {
+    return arrivals.size();
   }
 
   /** Makes all later arrivals non-durable until {@link #markDurable} reports them as persisted. */
@@ -209,9 +242,9 @@ public final class Replica {
   /** Records that the first {@code count} arrivals are persisted. Returns whether that is new. */
   public boolean markDurable(int count) {
     boolean advanced = durableCount < count;
-    while (durableCount < count) {
-      durableVersion.include(arrivals.get(durableCount));
-      durableCount++;
+    if (advanced) {
+      includeIn(durableVersion, durableCount, count);
+      durableCount = count;
     }
     applyPendingDrops();
     return advanced;
@@ -226,15 +259,17 @@ public final class Replica {
    */
   public void drop(String log, int end) {
     Objects.checkIndex(end - 1, length(log));
-    pendingDrops.add(new PendingDrop(indexOfItem(log, end), arrivals.size()));
-    applyPendingDrops();
+    Slot slot = findItem(log, end);
+    if (slot != null) {
+      pendingDrops.add(new PendingDrop(slot, arrivalCount));
+      applyPendingDrops();
+    }
   }
 
   private void applyPendingDrops() {
     while (!pendingDrops.isEmpty() && pendingDrops.element().requiredCount() <= durableCount) {
-      int index = pendingDrops.remove().index();
-      Arrival dropped = arrivals.get(index);
-      arrivals.set(index, new Item(dropped.log(), dropped.end(), Json.NULL));
+      Slot slot = pendingDrops.remove().slot();
+      slot.arrival = new Item(slot.arrival.log(), slot.arrival.end(), Json.NULL);
     }
   }
 
@@ -242,12 +277,18 @@ public final class Replica {
    * Returns whether an item was dropped, and a later item of its log preserves the log's length.
    */
   public boolean isReplaced(Arrival item) {
-    return isObsolete(arrivals.get(indexOfItem(item.log(), item.end())), version);
+    Slot slot = findItem(item.log(), item.end());
+    return slot == null || isObsolete(slot.arrival, version);
   }
 
-  /** Returns the number of arrivals that precede an item, whose position counts from 1. */
+  /** Returns the number of arrivals that precede a live item, whose position counts from 1. */
   public int indexOfItem(String log, int position) {
-    return requireNonNull(logsByName.get(log)).itemIndexes().get(position - 1);
+    return requireNonNull(findItem(log, position)).index;
+  }
+
+  /** Returns null for an item that this replica holds, but has forgotten. */
+  private @Nullable Slot findItem(String log, int position) {
+    return requireNonNull(logsByName.get(log)).items().find(position);
   }
 
   /**
@@ -255,11 +296,12 @@ public final class Replica {
    * The search begins at index {@code start}, and may pass over obsolete arrivals.
    */
   public int firstMissingIndex(VersionVector peerVersion, int start) {
-    int index = start;
-    while (index < durableCount && peerVersion.contains(arrivals.get(index))) {
-      index++;
+    for (Slot slot : arrivals.between(start, durableCount)) {
+      if (!peerVersion.contains(slot.arrival)) {
+        return slot.index;
+      }
     }
-    return index;
+    return durableCount;
   }
 
   /**
@@ -267,7 +309,9 @@ public final class Replica {
    * arrivals may be left out.
    */
   public void includeIn(VersionVector peerVersion, int start, int end) {
-    arrivals.subList(start, end).forEach(peerVersion::include);
+    for (Slot slot : arrivals.between(start, end)) {
+      peerVersion.include(slot.arrival);
+    }
   }
 
   /**
@@ -285,9 +329,9 @@ public final class Replica {
    */
   public List<Arrival> missingFrom(VersionVector peerVersion, int start, int end) {
     List<Arrival> missing = new ArrayList<>();
-    for (Arrival arrival : arrivals.subList(start, end)) {
-      if (isMissing(arrival, peerVersion)) {
-        missing.add(arrival);
+    for (Slot slot : arrivals.between(start, end)) {
+      if (isMissing(slot.arrival, peerVersion)) {
+        missing.add(slot.arrival);
       }
     }
     return missing;
@@ -298,13 +342,14 @@ public final class Replica {
    * durable count if all of them fit. The search begins at index {@code start}.
    */
   public int endOfPayload(VersionVector peerVersion, int start) {
-    int end = start;
-    for (long bytes = 0; end < durableCount && bytes < Arrival.FULL_PAYLOAD_BYTES; end++) {
-      if (isMissing(arrivals.get(end), peerVersion)) {
-        bytes += arrivals.get(end).encodedSize();
+    long bytes = 0;
+    for (Slot slot : arrivals.between(start, durableCount)) {
+      bytes += isMissing(slot.arrival, peerVersion) ? slot.arrival.encodedSize() : 0;
+      if (bytes >= Arrival.FULL_PAYLOAD_BYTES) {
+        return slot.index + 1;
       }
     }
-    return end;
+    return durableCount;
   }
 
   private boolean isMissing(Arrival arrival, VersionVector peerVersion) {
@@ -314,13 +359,9 @@ public final class Replica {
   /** Returns the arrivals after the first {@code count}, durable or not, without obsolete ones. */
   public List<Arrival> arrivalsAfter(int count) {
     List<Arrival> live = new ArrayList<>();
-    for (int index = knownObsolete.nextClearBit(count);
-        index < arrivals.size();
-        index = knownObsolete.nextClearBit(index + 1)) {
-      if (isObsolete(arrivals.get(index), version)) {
-        knownObsolete.set(index);
-      } else {
-        live.add(arrivals.get(index));
+    for (Slot slot : arrivals.between(count, arrivalCount)) {
+      if (!isObsolete(slot.arrival, version)) {
+        live.add(slot.arrival);
       }
     }
     return live;
@@ -347,14 +388,18 @@ public final class Replica {
    * each log. If the application drops items, only the positions must agree, not the values.
    */
   public void checkInvariants(Invariants always) {
-    always.grows("the number of items and stability notices held", arrivals.size());
-    for (; checkedCount < arrivals.size(); checkedCount++) {
-      Arrival arrival = arrivals.get(checkedCount);
-      if (arrival instanceof Item item) {
-        always.has(item.log(), dropsItems.getAsBoolean() ? item.end() : item.value());
-      } else {
+    always.grows("the number of items and stability notices held", arrivalCount);
+    for (Slot slot : arrivals.between(checkedCount, arrivalCount)) {
+      Arrival arrival = slot.arrival;
+      if (!(arrival instanceof Item item)) {
         always.holds("the node holds every stable item", arrival.end() <= length(arrival.log()));
+      } else {
+        for (int end = checkedVersion.length(item.log()) + 1; end <= item.end(); end++) {
+          always.has(item.log(), dropsItems() ? end : item.value());
+        }
+        checkedVersion.include(item);
       }
     }
+    checkedCount = arrivalCount;
   }
 }

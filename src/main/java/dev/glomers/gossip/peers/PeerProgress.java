@@ -6,6 +6,7 @@ import dev.glomers.gossip.logs.VersionVector;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replication progress between this node and one incarnation of a peer, in both directions.
@@ -34,13 +35,23 @@ public final class PeerProgress {
   private final VersionVector version = new VersionVector();
 
   /**
-   * The length of a prefix of this node's durable arrivals that {@link #version} contains. The
-   * count never decreases, so no search needs to look at that prefix again.
+   * The length of a prefix of this node's durable arrivals that {@link #version} contains, apart
+   * from obsolete arrivals. The count never decreases, so no search needs to look at that prefix
+   * again.
    */
   private int matchCount;
 
   /** This node's number of durable arrivals when it last sent the peer a batch. */
   private int sentCount;
+
+  /**
+   * The version vector of this node's first {@link #checkpointCount} arrivals, or null. Under load,
+   * the replica may forget all items of a batch before its ack arrives. With this checkpoint,
+   * {@link #version} still advances at least once in every round trip.
+   */
+  private @Nullable VersionVector checkpoint;
+
+  private int checkpointCount;
 
   /** Whether the peer needs a batch even if nothing is new: to carry an ack, or after a loss. */
   private boolean batchRequested;
@@ -121,6 +132,10 @@ public final class PeerProgress {
     matchCount = firstMissingIndex();
     sentCount = replica.durableCount();
     batchRequested = false;
+    if (checkpoint == null && replica.dropsItems()) {
+      checkpoint = replica.durableVersion().copy();
+      checkpointCount = sentCount;
+    }
   }
 
   /**
@@ -132,6 +147,10 @@ public final class PeerProgress {
     if (matchCount < ackedCount) {
       replica.includeIn(version, matchCount, ackedCount);
       matchCount = ackedCount;
+    }
+    if (checkpoint != null && checkpointCount <= ackedCount) {
+      version.merge(checkpoint);
+      checkpoint = null;
     }
   }
 

@@ -47,7 +47,8 @@ class ReplicaPropertyTest {
       this.random = random;
       this.dropsItems = dropsItems;
       this.tracksDurability = tracksDurability;
-      replica = new Replica(new Incarnations(LOGS.get(0)), () -> dropsItems);
+      replica =
+          new Replica(new Incarnations(LOGS.get(0)), () -> dropsItems, /* minSweepThreshold= */ 4);
       if (tracksDurability) {
         replica.trackDurability();
       }

@@ -133,6 +133,29 @@ class ReplicaTest {
   }
 
   @Test
+  void gapTakesNoMemory() {
+    dropping.addIfNew(new Item("n2.1", 1_000_000_000, A));
+    assertThat(dropping.arrivalCount()).isEqualTo(1_000_000_000);
+    assertThat(dropping.storedCount()).isOne();
+  }
+
+  @Test
+  void droppedItemsOfInterleavedLogsAndOldNoticesAreForgotten() {
+    Replica small = new Replica(new Incarnations("n1.1"), () -> true, /* minSweepThreshold= */ 10);
+    for (int position = 1; position <= 1000; position++) {
+      for (String log : List.of("n1.1", "n2.1")) {
+        small.addIfNew(new Item(log, position, A));
+        small.markStable(log, position);
+        if (position > 1) {
+          small.drop(log, position - 1);
+        }
+      }
+      assertThat(small.storedCount()).isLessThanOrEqualTo(11);
+    }
+    assertThat(small.arrivalsAfter(0)).hasSize(4);
+  }
+
+  @Test
   void markStableAddsNoticeOnlyWhenStableLengthGrows() {
     replica.appendOwn(A);
     replica.appendOwn(B);

@@ -53,6 +53,22 @@ class PeerProgressTest {
   }
 
   @Test
+  void ackCountsEvenIfTheReplicaHasForgottenAllItemsOfTheBatch() {
+    Replica hotKey = new Replica(new Incarnations("n1.1"), () -> true);
+    PeerProgress peer = new PeerProgress(hotKey);
+    hotKey.appendOwn(Json.of(1));
+    peer.recordSent();
+    for (int position = 2; position < 40_000; position++) {
+      hotKey.appendOwn(Json.of(position));
+      hotKey.drop("n1.1", position - 1);
+    }
+
+    peer.recordAck(1);
+
+    assertThat(peer.version().length("n1.1")).isOne();
+  }
+
+  @Test
   void ackBeyondLastArrivalDoesNotCoverLaterItems() {
     progress.recordAck(99);
     assertThat(progress.isBehind()).isFalse();
