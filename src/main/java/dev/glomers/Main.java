@@ -3,6 +3,7 @@ package dev.glomers;
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.part.PartSources;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.runtime.watchdog.ApplyError;
 import dev.glomers.startup.JvmSettings;
 import dev.glomers.startup.NodeApplication;
 import dev.glomers.startup.ProcessConfig;
@@ -92,9 +93,8 @@ public final class Main {
     int exitCode = status;
     if (failure != null) {
       ErrorReport.print(ProcessConfig.explain(failure));
-      exitCode =
-          (failure instanceof StorageException ? ExitStatus.STORAGE_FAILURE : ExitStatus.ERROR)
-              .code();
+      boolean lacksState = failure instanceof StorageException || failure instanceof ApplyError;
+      exitCode = (lacksState ? ExitStatus.STORAGE_FAILURE : ExitStatus.ERROR).code();
     }
     ApplicationLifecycleManager.getDefaultExitCodeHandler().accept(exitCode, null);
   }

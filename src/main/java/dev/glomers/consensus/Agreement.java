@@ -6,6 +6,7 @@ import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.watchdog.ApplyError;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * One node's replica of a Raft state machine (§2), through which a challenge submits commands. All
@@ -31,7 +32,7 @@ public final class Agreement<R> {
   /** A snapshot is due once the commands after the last one are this many times its size. */
   private static final long SNAPSHOT_EXPANSION_FACTOR = 2;
 
-  private final BiFunction<Map<Json, Json>, Json, R> machine;
+  private final Machine<R> machine;
   private final PersistentState state;
   private final ActiveClients clients;
 
@@ -84,7 +85,7 @@ public final class Agreement<R> {
   }
 
   Agreement(
-      BiFunction<Map<Json, Json>, Json, R> machine,
+      Machine<R> machine,
       PersistentState state,
       ActiveClients clients,
       String session,
@@ -103,7 +104,8 @@ public final class Agreement<R> {
    * after every command whose result any node had returned before this call.
    *
    * @param command a value that {@link Json#ofPayload} accepts, and for a {@link StateMachine} a
-   *     record that has a handler; this method throws for any other
+   *     record that has a handler, and that can be read from its own JSON; this method throws for
+   *     any other
    * @return a stage that completes with the command's result, and stays incomplete while no
    *     majority is reachable. It fails with the exception that the state machine threw, with
    *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, with {@link
@@ -115,9 +117,40 @@ public final class Agreement<R> {
     return enqueue(encode(command));
   }
 
+  /** Refuses a command that does not read back, because it would stop every node. */
   private Json encode(Object command) {
-    return Json.ofPayload(
-        machine instanceof StateMachine typedMachine ? typedMachine.withType(command) : command);
+    Json encoded = Json.ofPayload(machine.encoder().apply(command));
+    try {
+      var unused = machine.decoder().apply(encoded);
+    } catch (RuntimeException e) {
+      throw new RpcException(
+          ErrorCode.MALFORMED_REQUEST,
+          "the command cannot be read from its own JSON, %.200s: %s"
+              .formatted(encoded, e.getMessage()));
+    }
+    return encoded;
+  }
+
+  /** Stops the node before it changes its journal, if it cannot decode a recovered command. */
+  void requireDecodableLog() {
+    for (LogEntry entry : state.entriesFrom(state.snapshot().lastIncludedIndex() + 1)) {
+      if (!entry.isNoOp()) {
+        var unused = decode(entry.command());
+      }
+    }
+  }
+
+  private Function<Map<Json, Json>, R> decode(Json command) {
+    try {
+      return machine.decoder().apply(command);
+    } catch (RuntimeException e) {
+      throw ApplyError.stopNode(
+          "the command",
+          command,
+          e,
+          "Give the bean a record that reads this command: restore the old record, or upgrade this"
+              + " node. A new component must be Optional.");
+    }
   }
 
   private CompletionStage<R> enqueue(Json command) {
@@ -200,17 +233,20 @@ public final class Agreement<R> {
     applyingUpTo = index;
     try {
       while (commitIndex < applyingUpTo) {
-        commitIndex++;
-        apply(state.entry(commitIndex));
+        applyNextEntry();
       }
     } finally {
       applyingUpTo = 0;
     }
   }
 
-  private void apply(LogEntry entry) {
+  private void applyNextEntry() {
+    LogEntry entry = state.entry(commitIndex + 1);
+    // Decoding comes first, so that no snapshot can cover a command that has stopped the node.
+    Function<Map<Json, Json>, R> command = entry.isNoOp() ? null : decode(entry.command());
+    commitIndex++;
     bytesSinceSnapshot += entry.command().length();
-    if (entry.isNoOp()) {
+    if (command == null) {
       return;
     }
     // Only the node that proposed a command has a client waiting for the result.
@@ -219,7 +255,7 @@ public final class Agreement<R> {
             ? removeOldestProposed().result()
             : new NonBlockingFuture<>();
     try {
-      result.complete(machine.apply(machineState, entry.command()));
+      result.complete(command.apply(machineState));
     } catch (RuntimeException e) {
       // The machine is deterministic, so even after a bug all nodes continue from the same state.
       result.completeExceptionally(e);

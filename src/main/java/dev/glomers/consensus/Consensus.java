@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 
 /**
  * The Raft consensus algorithm, as a service that a challenge injects to run a replicated state
@@ -46,7 +45,8 @@ import java.util.function.Consumer;
  *   <li>{@link Raft} is one server. It runs elections, for which {@link Terms} chooses the term and
  *       {@link VoteTally} counts the votes.
  *   <li>{@link Leader} and {@link Follower} are the two sides of log replication.
- *   <li>{@link Agreement} accepts commands, applies the committed ones and takes snapshots.
+ *   <li>{@link Agreement} accepts commands, applies the committed ones to a {@link Machine}, and
+ *       takes snapshots.
  *   <li>{@link TimingPolicy} and {@link ActiveClients} decide when messages are sent, and {@link
  *       MessageLimits} bounds their size.
  *   <li>{@link SafetyInvariants} lets the simulator check the safety properties of figure 3.
@@ -133,8 +133,9 @@ public final class Consensus {
   /**
    * Starts this node's replica of a state machine (§2). Every node must start the same machine.
    *
-   * <p>Pass a {@link StateMachine} if there are several types of command. Any other function
-   * receives only the JSON of a submitted record's components, without the record's type.
+   * <p>The function receives only the JSON of a submitted record's components, without the record's
+   * type. Prefer a {@link StateMachine}: the engine cannot tell whether a function has refused a
+   * command, or can no longer decode it.
    *
    * @param <R> the type of a command's result
    * @param machine applies a command (its second argument) to the state (its first argument), and
@@ -160,6 +161,25 @@ public final class Consensus {
       Handlers on,
       Duration clientTimeout,
       BiFunction<Map<Json, Json>, Json, R> machine) {
+    return startReplica(cluster, on, clientTimeout, Machine.of(machine));
+  }
+
+  /**
+   * Starts a replica of a machine with typed commands. Its handlers follow the rules for the
+   * function of {@link #start(Cluster, Handlers, BiFunction)}.
+   */
+  public Agreement<Record> start(Cluster cluster, Handlers on, StateMachine machine) {
+    return start(cluster, on, ReplyDeadline.MAX_AGE, machine);
+  }
+
+  /** Starts a replica of a machine with typed commands, for clients with another timeout. */
+  public Agreement<Record> start(
+      Cluster cluster, Handlers on, Duration clientTimeout, StateMachine machine) {
+    return startReplica(cluster, on, clientTimeout, machine.toMachine());
+  }
+
+  private <R> Agreement<R> startReplica(
+      Cluster cluster, Handlers on, Duration clientTimeout, Machine<R> machine) {
     Storage journal =
         switch (config.durability()) {
           case TEMPORARY -> storage.get().temporaryJournal("raft").orElse(null);
@@ -203,13 +223,10 @@ public final class Consensus {
                 () -> agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage()));
           }
         });
-    Consumer<Json> checkCommand =
-        machine instanceof StateMachine typedMachine ? typedMachine::requireHandler : command -> {};
     // The start is deferred, because a node must reply to init before it sends anything.
+    CompletionStage<Void> restored = Deferred.start(scheduler, () -> state.recover(cluster.self()));
     Deferred.forward(
-        Deferred.start(
-            scheduler, () -> state.recover(cluster.self(), checkCommand).thenApply(unused -> raft)),
-        recovered);
+        restored.thenRun(agreement::requireDecodableLog).thenApply(unused -> raft), recovered);
     return agreement;
   }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,26 +118,17 @@ final class PersistentState {
     journal = new GroupCommit(storage, scheduler, this::takeUnwrittenChanges);
   }
 
-  /**
-   * Restores the state that this node wrote to its journal before it restarted.
-   *
-   * @param checkCommand receives each command, and throws if the node must not use the journal
-   */
-  CompletionStage<Void> recover(String nodeId, Consumer<Json> checkCommand) {
+  /** Restores the state that this node wrote to its journal before it restarted. */
+  CompletionStage<Void> recover(String nodeId) {
     if (storage == null) {
       return NonBlockingFuture.done();
     }
     return storage
-        .open(nodeId, record -> replay(record.as(JournalRecord.class), checkCommand))
+        .open(nodeId, record -> replay(record.as(JournalRecord.class)))
         .thenRun(this::markAllWritten);
   }
 
-  private void replay(JournalRecord record, Consumer<Json> checkCommand) {
-    for (LogEntry entry : record.entries()) {
-      if (!entry.isNoOp()) {
-        checkCommand.accept(entry.command());
-      }
-    }
+  private void replay(JournalRecord record) {
     currentTerm = record.currentTerm();
     votedFor = record.votedFor();
     record.snapshot().forEach(recovered -> replaceLog(recovered, List.of()));

@@ -1,14 +1,14 @@
 package dev.glomers.consensus;
 
-import static java.util.Objects.requireNonNull;
-
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.MessageType;
+import dev.glomers.protocol.RpcException;
 import dev.glomers.protocol.Tuple;
-import dev.glomers.runtime.StorageException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * A state machine with one handler for each type of command. A command is a record, such as a
@@ -23,14 +23,30 @@ import java.util.function.BiFunction;
  * }</pre>
  *
  * <p>The Raft log stores each command with its {@linkplain MessageType type}, so two records with
- * the same components are never confused. A record must therefore keep its name for as long as a
- * journal holds its commands. A node refuses to recover from a journal with any other command.
+ * the same components are never confused. A node stops if a stored command has no handler, does not
+ * fit its record, or has a field that the record lacks.
  */
-public final class StateMachine implements BiFunction<Map<Json, Json>, Json, Record> {
-  private final Map<String, BiFunction<Map<Json, Json>, Json, Record>> handlers = new HashMap<>();
+public final class StateMachine {
+  /** Matches a JSON string, whose colons separate no field from its value. */
+  private static final String JSON_STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
+
+  private final Map<String, Handler<?>> handlers = new HashMap<>();
 
   /** A command as the log stores it: {@code ["acquire", {"lock": "a"}]}. */
   private record TypedCommand(String type, Json command) implements Tuple {}
+
+  private record Handler<C extends Record>(
+      Class<C> commandClass, BiFunction<Map<Json, Json>, C, ? extends Record> function) {
+    Function<Map<Json, Json>, Record> decode(Json stored) {
+      C command = stored.as(commandClass);
+      // Decoding ignores unknown fields, so only encoding the record again reveals a lost field.
+      Json kept = Json.of(command);
+      if (!kept.equals(stored) && countFields(kept) < countFields(stored)) {
+        throw unreadable("its record would keep only %.200s".formatted(kept));
+      }
+      return state -> function.apply(state, command);
+    }
+  }
 
   /**
    * Registers the handler of one type of command, and returns this machine. The handler receives
@@ -41,15 +57,18 @@ public final class StateMachine implements BiFunction<Map<Json, Json>, Json, Rec
   public <C extends Record> StateMachine on(
       Class<C> commandClass, BiFunction<Map<Json, Json>, C, ? extends Record> handler) {
     String type = MessageType.of(commandClass);
-    if (handlers.putIfAbsent(type, (state, json) -> handler.apply(state, json.as(commandClass)))
-        != null) {
+    if (handlers.putIfAbsent(type, new Handler<>(commandClass, handler)) != null) {
       throw new IllegalStateException("the command " + type + " already has a handler");
     }
     return this;
   }
 
+  Machine<Record> toMachine() {
+    return new Machine<>(this::withType, this::decode);
+  }
+
   /** Adds its type to a submitted command, which must have a handler. */
-  Record withType(Object command) {
+  private Record withType(Object command) {
     String type = MessageType.of(command.getClass());
     if (!handlers.containsKey(type)) {
       throw new IllegalArgumentException("StateMachine.on has registered no handler for " + type);
@@ -57,21 +76,20 @@ public final class StateMachine implements BiFunction<Map<Json, Json>, Json, Rec
     return new TypedCommand(type, Json.of(command));
   }
 
-  /** Refuses a command from the journal that has no handler, because its effect would be lost. */
-  void requireHandler(Json logged) {
-    String type = logged.as(TypedCommand.class).type();
-    if (!handlers.containsKey(type)) {
-      throw new StorageException(
-          ("the journal holds the command %s, for which StateMachine.on has registered no handler;"
-                  + " if you have renamed or removed its record, restore the record")
-              .formatted(type));
+  private Function<Map<Json, Json>, Record> decode(Json logged) {
+    TypedCommand typed = logged.as(TypedCommand.class);
+    Handler<?> handler = handlers.get(typed.type());
+    if (handler == null) {
+      throw unreadable("StateMachine.on has registered no handler for " + typed.type());
     }
+    return handler.decode(typed.command());
   }
 
-  /** The engine calls this method with each committed command. */
-  @Override
-  public Record apply(Map<Json, Json> state, Json logged) {
-    TypedCommand typed = logged.as(TypedCommand.class);
-    return requireNonNull(handlers.get(typed.type()), typed.type()).apply(state, typed.command());
+  private static long countFields(Json value) {
+    return value.toString().replaceAll(JSON_STRING, "").chars().filter(c -> c == ':').count();
+  }
+
+  private static RpcException unreadable(String reason) {
+    return new RpcException(ErrorCode.MALFORMED_REQUEST, reason);
   }
 }

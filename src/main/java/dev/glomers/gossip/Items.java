@@ -17,9 +17,13 @@ public interface Items extends Observed {
    * its author had applied ({@link #wantCausalOrder}). Concurrent items arrive in different orders
    * at different nodes, so their effects must commute.
    *
-   * <p>The item is already part of its log, so this method cannot refuse it, and must not throw. If
-   * this method adds an item, it must change its state first, because {@link Replication#add} calls
-   * this method again. It must also catch the refusal of that item by a full disk.
+   * <p>This method may refuse a new item of its own node, by throwing an {@code RpcException}
+   * before it changes its state or calls {@link Replication#add}, {@link Replication#drop} or
+   * {@link Replication#whenAllReplicated}. Any other exception stops the node, because its state
+   * would be wrong.
+   *
+   * <p>If this method adds an item, it must change its state first, because {@link Replication#add}
+   * calls this method again. It must also catch the refusal of that item by a full disk.
    *
    * @param incarnation names the run of the node that added the item, and that run's log. It is
    *     that node's {@link Replication#incarnation}.

@@ -27,6 +27,7 @@ import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.runtime.watchdog.ApplyError;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The running gossip engine of one node. The application adds items here, and the engine replicates
@@ -60,6 +62,16 @@ public final class Replication implements Observed {
   private final ClientAcks clientAcks;
   private final Persister persister;
   private final PendingReplies pendingReplies;
+
+  /**
+   * The own item that the application is applying and may still refuse, or null. The item enters
+   * the log when {@link Items#apply} returns, or when that method calls for something that depends
+   * on it.
+   */
+  private @Nullable Json offeredItem;
+
+  /** Whether a call of {@link #add} is applying its item. */
+  private boolean isAdding;
 
   /**
    * Replays the recovered items to the application and starts the timers.
@@ -137,7 +149,8 @@ public final class Replication implements Observed {
   private void announceIncarnation() {
     if (items.wantStability()) {
       // Even a full disk must not refuse the placeholder, because nobody would add it again.
-      append(Json.NULL);
+      passToApplication(replica.appendOwn(Json.NULL));
+      replicateOwnItems();
     }
   }
 
@@ -151,7 +164,7 @@ public final class Replication implements Observed {
 
   /** Returns how many items of the named log this node holds, including dropped items. */
   public int length(String log) {
-    return replica.length(log);
+    return replica.length(log) + (offeredItem != null && log.equals(incarnation()) ? 1 : 0);
   }
 
   /**
@@ -192,7 +205,7 @@ public final class Replication implements Observed {
   }
 
   /**
-   * Appends an item to this node's log, passes it to this node's {@link Items#apply}, and
+   * Passes an item to this node's {@link Items#apply}, appends it to this node's log, and
    * replicates it. The application's state therefore includes the item before the item is
    * acknowledged, so a read must wait for {@link #whenAllReplicated} if it may show only
    * acknowledged items.
@@ -202,24 +215,41 @@ public final class Replication implements Observed {
    *
    * @return a stage that completes once the item is replicated as widely as {@link
    *     GossipConfig#acknowledge()} requires
-   * @throws RpcException if {@link #requireRoom(Json)} refuses the item
+   * @throws RpcException if {@link #requireRoom(Json)} or {@link Items#apply} refuses the item,
+   *     which is then neither stored nor replicated
    */
   public CompletionStage<Void> add(Json item) {
+    acceptOfferedItem();
     requireRoom(item);
-    return append(item);
-  }
-
-  private CompletionStage<Void> append(Json item) {
-    Arrival added = replica.appendOwn(item);
+    Item added = new Item(incarnation(), length(incarnation()) + 1, item);
+    boolean isNested = isAdding;
+    isAdding = true;
+    offeredItem = item;
     try {
-      passToApplication(added);
-    } catch (RpcException refusal) {
-      // The item stays in the log, so the client must not get a definite error.
-      throw refusal.asBug("Items.apply cannot refuse an item: " + refusal.getMessage());
+      items.apply(added.log(), added.end(), item);
+      acceptOfferedItem();
+    } catch (RuntimeException e) {
+      boolean isRefusal = offeredItem != null && e instanceof RpcException && e.getCause() == null;
+      if (isRefusal) {
+        throw e;
+      }
+      throw stopNode(added, e);
     } finally {
+      offeredItem = null;
+      isAdding = isNested;
+    }
+    // The outer item may still stop the node, and must then be missing from the journal.
+    if (!isNested) {
       replicateOwnItems();
     }
     return clientAcks.await(added.log(), added.end());
+  }
+
+  private void acceptOfferedItem() {
+    if (offeredItem != null) {
+      replica.appendOwn(offeredItem);
+      offeredItem = null;
+    }
   }
 
   private void replicateOwnItems() {
@@ -241,6 +271,7 @@ public final class Replication implements Observed {
    * journal, the stage also waits until that journal holds all items received so far.
    */
   public CompletionStage<Void> whenAllReplicated() {
+    acceptOfferedItem();
     return clientAcks.await(incarnation(), length(incarnation()));
   }
 
@@ -262,6 +293,7 @@ public final class Replication implements Observed {
    * @param position the item's position in the log, counted from 1
    */
   public void drop(String log, int position) {
+    acceptOfferedItem();
     replica.drop(log, position);
   }
 
@@ -435,10 +467,23 @@ public final class Replication implements Observed {
 
   private void passToApplication(Arrival arrival) {
     if (arrival instanceof Item item) {
-      items.apply(item.log(), item.end(), item.value());
+      try {
+        items.apply(item.log(), item.end(), item.value());
+      } catch (RuntimeException e) {
+        throw stopNode(item, e);
+      }
     } else {
       items.stable(arrival.log(), arrival.end());
     }
+  }
+
+  private static ApplyError stopNode(Item item, RuntimeException cause) {
+    return ApplyError.stopNode(
+        "item %d of %s".formatted(item.end(), item.log()),
+        item.value(),
+        cause,
+        "Change Items.apply so that it accepts this item. It may throw only an RpcException, for a"
+            + " new item of its own node, and before it changes anything.");
   }
 
   /** Must run whenever this node may have learned more about which items its peers hold. */

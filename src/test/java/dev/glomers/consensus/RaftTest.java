@@ -249,10 +249,11 @@ class RaftTest {
     Cluster cluster = new Cluster("n1", List.of("n1", "n2", "n3", "n4", "n5"));
     Agreement<Json> agreement =
         new Agreement<>(
-            (machineState, command) -> {
-              appliedCommands.add(command);
-              return command;
-            },
+            Machine.of(
+                (machineState, command) -> {
+                  appliedCommands.add(command);
+                  return command;
+                }),
             initialState,
             new ActiveClients(scheduler),
             "n1.0",
@@ -262,7 +263,7 @@ class RaftTest {
     Raft server =
         new Raft(
             cluster, new RecordingBus(), scheduler, initialState, agreement, noBatching, TERMS);
-    initialState.recover("n1", command -> {}).thenRun(server::start);
+    initialState.recover("n1").thenRun(server::start);
     return server;
   }
 

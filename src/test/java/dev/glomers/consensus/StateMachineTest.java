@@ -94,21 +94,31 @@ class StateMachineTest {
   }
 
   @Test
-  void journalWithACommandThatHasLostItsHandlerIsRefusedAndKept() {
-    assertThat(call(0, "{'type':'acquire','lock':'a'}").isOk()).isTrue();
-    StateMachine complete = machine;
+  void commandThatDoesNotReadBackIsRefusedAndStopsNoNode() {
+    Agreement<Record> raft = cluster.node(0).challenge().raft;
+    machine.on(Steal.class, (state, command) -> new AcquireOk());
 
-    machine = new StateMachine().on(Release.class, Lock::release);
-    restartAllNodes();
-    CompletableFuture<Record> refused =
-        cluster.node(0).challenge().raft.submit(new Release("a")).toCompletableFuture();
+    assertThatThrownBy(() -> raft.submit(new Steal(null)))
+        .isInstanceOfSatisfying(
+            RpcException.class, refusal -> assertThat(refusal.definite()).isTrue())
+        .hasMessageContainingAll("steal", "lock");
+    assertThat(call(1, "{'type':'acquire','lock':'a'}").isOk()).isTrue();
+  }
+
+  @Test
+  void exceptionOfAHandlerFailsOnlyItsCommand() {
+    machine.on(
+        Steal.class,
+        (state, command) -> {
+          throw new IllegalStateException("a bug");
+        });
+    CompletableFuture<Record> result =
+        cluster.node(0).challenge().raft.submit(new Steal("a")).toCompletableFuture();
     cluster.run(Duration.ofSeconds(5));
-    assertThatThrownBy(() -> refused.getNow(null))
-        .hasMessageContainingAll("the command acquire", "no handler");
-
-    machine = complete;
     restartAllNodes();
-    assertThat(call(0, "{'type':'release','lock':'a'}").body(ReleaseOk.class).wasHeld()).isTrue();
+
+    assertThatThrownBy(() -> result.getNow(null)).hasMessageContaining("a bug");
+    assertThat(call(1, "{'type':'acquire','lock':'a'}").isOk()).isTrue();
   }
 
   @Test

@@ -14,7 +14,6 @@ import dev.glomers.consensus.Consensus;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
@@ -123,47 +122,6 @@ class DefaultDurabilityTest {
 
     Replication restarted = starts.get(2).toCompletableFuture().join().replication();
     assertThat(restarted.length(restarted.incarnation())).isEqualTo(1);
-  }
-
-  @Test
-  void refusalInApplyIsABugAndDoesNotKeepTheItemFromThePeers() {
-    List<String> offeredTo = new ArrayList<>();
-    class Refusing implements Challenge, Items {
-      private final Gossip gossip;
-      private Replication replication;
-
-      Refusing(Gossip gossip) {
-        this.gossip = gossip;
-      }
-
-      @Override
-      public void start(Cluster cluster, Handlers on) {
-        gossip.start(
-            cluster,
-            on,
-            started -> {
-              replication = started;
-              return this;
-            });
-        on.request(Add.class, add -> replication.add(Json.of(1)).thenApply(unused -> new AddOk()));
-      }
-
-      @Override
-      public void apply(String incarnation, int position, Json item) {
-        offeredTo.add(replication.incarnation());
-        if (incarnation.equals(replication.incarnation())) {
-          throw new RpcException(ErrorCode.ABORT, "not now");
-        }
-      }
-    }
-    TestCluster<Refusing> cluster =
-        new TestCluster<>(2, Configs.gossip(Map.of()).andThen(Refusing::new));
-
-    assertThat(cluster.request(0, new Add(1)).error()).isEqualTo(ErrorCode.CRASH.code());
-    cluster.run(Duration.ofMillis(500));
-
-    assertThat(cluster.logged()).anyMatch(line -> line.contains("cannot refuse an item: not now"));
-    assertThat(offeredTo).hasSize(2).doesNotHaveDuplicates();
   }
 
   /** A set that also keeps a sum in Raft, and a list of notes in the node's main journal. */

@@ -345,8 +345,8 @@ public final class Node {
   }
 
   /**
-   * Sends a reply, unless the message was not a request, its sender is unknown, or its sender is a
-   * client that may have timed out.
+   * Sends a reply, unless the message was not a request, its sender is unknown, its sender is a
+   * client that may have timed out, or an error may have left the node's state half changed.
    *
    * @param exception the exception that the reply reports, if any
    */
@@ -356,7 +356,7 @@ public final class Node {
     // Before init the node does not know its id, so it uses the id that the sender addressed.
     String self = messenger.nodeId() == null ? message.dest() : messenger.nodeId();
     boolean expectsReply = message.msgId() != null && message.inReplyTo() == null;
-    if (!expectsReply || sender == null || self == null) {
+    if (!expectsReply || sender == null || self == null || SwallowedErrors.isNodeEnding()) {
       return;
     }
     ReplyDeadline deadline = isClient(sender) ? deadlineOf(request) : null;

@@ -72,6 +72,12 @@ public final class SwallowedErrors {
     }
   }
 
+  /** Returns whether the current event has reported an error, and so is the node's last event. */
+  public static boolean isNodeEnding() {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    return ofLoop != null && ofLoop.error != null;
+  }
+
   /** Throws the error that a stage has caught, if any. This must be the last step of each event. */
   public static void rethrow() {
     SwallowedErrors ofLoop = OF_THREAD.get();

@@ -11,7 +11,7 @@ public enum ExitStatus {
   /** The command could not do its job, for example because of a bad argument. */
   ERROR(2),
 
-  /** A node's journal is unusable or no longer reliable. */
+  /** A node's journal is unusable or no longer reliable, or the node cannot apply its data. */
   STORAGE_FAILURE(3);
 
   private final int code;

@@ -13,6 +13,7 @@ import dev.glomers.runtime.host.HandlerListener;
 import dev.glomers.runtime.host.Messenger;
 import dev.glomers.runtime.host.Node;
 import dev.glomers.runtime.host.Transport;
+import dev.glomers.runtime.watchdog.ApplyError;
 import dev.glomers.runtime.watchdog.NodeBug;
 import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.runtime.watchdog.SwallowedErrors;
@@ -353,6 +354,8 @@ public final class SimulatedNode extends ServerNode {
       try {
         event.run();
         SwallowedErrors.rethrow();
+      } catch (ApplyError stop) {
+        onBug(stop.bug());
       } catch (StackOverflowError | LinkageError | AssertionError fatal) {
         if (!challengeFactory.endsOnError()) {
           throw fatal;
