@@ -57,10 +57,10 @@ final class DataDirectory {
   }
 
   /**
-   * Records why the node was started, and deletes the journals of an earlier test if a new test
-   * begins. The deletion must precede the reply to {@code init}, because Maelstrom may kill the
-   * node right after that reply. A journal that another process has locked stays, unless this node
-   * later gets the lock in order to open that journal.
+   * Records why the node was started. If a new test begins, this method deletes the journals of an
+   * earlier test, and creates the temporary directory. Both must precede the reply to {@code init},
+   * because Maelstrom may kill the node right after that reply. A journal that another process has
+   * locked stays, unless this node later gets the lock in order to open that journal.
    */
   void onInit(NodeStart start, Disk disk) {
     if (startReason != null) {
@@ -72,13 +72,28 @@ final class DataDirectory {
     }
     try {
       Optional<Path> directory =
-          configured.isPresent() ? configured : temporaryDirectories.apply(Reason.NEW_TEST).find();
+          configured.isPresent() ? configured : tryCreateTemporaryDirectory();
       if (directory.isPresent() && Files.isDirectory(directory.get())) {
         deleteJournals(directory.get(), start.nodeId(), disk);
       }
     } catch (IOException e) {
       throw new StorageException("cannot delete the journal of an earlier test: " + e);
     }
+  }
+
+  /** A failure matters only to a node that opens a journal, and {@link #open} then reports it. */
+  private Optional<Path> tryCreateTemporaryDirectory() {
+    try {
+      return Optional.of(temporaryDirectories.apply(Reason.NEW_TEST).getOrCreate());
+    } catch (IOException | StorageException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Path temporaryDirectory() throws IOException {
+    TemporaryDirectories directories =
+        temporaryDirectories.apply(requireNonNullElse(startReason, Reason.MANUAL));
+    return startReason == Reason.RESTART ? directories.getExisting() : directories.getOrCreate();
   }
 
   private void deleteJournals(Path directory, String node, Disk disk) throws IOException {
@@ -112,11 +127,7 @@ final class DataDirectory {
   JournalFile open(String node, @Nullable String engine, Disk disk, Consumer<Json> replay)
       throws IOException {
     Path directory =
-        configured.isPresent()
-            ? createDirectories(configured.get(), disk)
-            : temporaryDirectories
-                .apply(requireNonNullElse(startReason, Reason.MANUAL))
-                .getOrCreate();
+        configured.isPresent() ? createDirectories(configured.get(), disk) : temporaryDirectory();
     NodeFiles files =
         engine == null
             ? NodeFiles.synced(directory, node)
@@ -128,11 +139,15 @@ final class DataDirectory {
         Files.deleteIfExists(files.journal());
       }
     }
-    if (configured.isEmpty() && startReason != Reason.NEW_TEST && !Files.exists(files.journal())) {
+    // A node that is killed soon after its first start may have had no journal yet.
+    boolean mayHaveRunBefore =
+        startReason == Reason.RESTART || (configured.isEmpty() && startReason != Reason.NEW_TEST);
+    if (mayHaveRunBefore && !Files.exists(files.journal())) {
       log.accept(
-          ("found no journal at %s, so this node starts empty. If this is a restart, set"
-                  + " glomers.data-dir.")
-              .formatted(files.journal()));
+          "found no journal at %s, so this node starts empty.".formatted(files.journal())
+              + (startReason == Reason.RESTART
+                  ? ""
+                  : " If this is a restart, set glomers.data-dir."));
     }
     return new JournalFile(disk, files.journal(), challenge, replay, log);
   }

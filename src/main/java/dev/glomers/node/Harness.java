@@ -1,19 +1,23 @@
 package dev.glomers.node;
 
 import dev.glomers.node.NodeStart.Reason;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Identifies the process that starts and restarts this node, such as Maelstrom.
  *
  * <p>The harness is the node's parent process, unless a launcher script starts the node without
  * {@code exec}. Each restart then has a new parent, so the harness is the first ancestor that is no
- * launcher.
+ * launcher. A harness writes the node's input and reads its output, whereas a launcher in any
+ * language passes on its own streams.
  */
 final class Harness {
+  /** Without {@code /proc}, as on macOS, every shell counts as a launcher. */
   private static final Set<String> SHELLS =
       Set.of("sh", "ash", "bash", "busybox", "csh", "dash", "fish", "ksh", "mksh", "tcsh", "zsh");
 
@@ -21,27 +25,41 @@ final class Harness {
 
   /** Returns the harness's process ID. A node that is started by hand belongs to its shell. */
   static long pid(Reason reason) {
-    ProcessHandle ancestor = ProcessHandle.current().parent().orElse(null);
-    while (ancestor != null && reason != Reason.MANUAL && isLauncher(ancestor)) {
-      ancestor = ancestor.parent().orElse(null);
+    ProcessHandle child = ProcessHandle.current();
+    ProcessHandle parent = child.parent().orElse(null);
+    while (parent != null && reason != Reason.MANUAL && isLauncher(parent, child)) {
+      child = parent;
+      parent = parent.parent().orElse(null);
     }
     // A container hides the parent of its first process, so that process stands in for it.
-    return ancestor == null ? 1 : ancestor.pid();
+    return parent == null ? 1 : parent.pid();
   }
 
-  /** A harness writes the node's input, whereas a launcher in any language passes its own on. */
-  private static boolean isLauncher(ProcessHandle process) {
-    String program = process.info().command().orElse("");
-    return SHELLS.contains(program.substring(program.lastIndexOf('/') + 1)) || sharesStdin(process);
+  private static boolean isLauncher(ProcessHandle parent, ProcessHandle child) {
+    if (!Files.isDirectory(Path.of("/proc/self/fd"))) {
+      String program = parent.info().command().orElse("");
+      return SHELLS.contains(program.substring(program.lastIndexOf('/') + 1));
+    }
+    String input = fileOf(child, "0");
+    return input.equals(fileOf(parent, "0"))
+        || fileOf(child, "1").equals(fileOf(parent, "1"))
+        // In a script such as "tee in.log | node | tee out.log", another child passes on the input.
+        || (fileOf(parent, "0").startsWith("pipe:") && !hasOpen(parent, input));
   }
 
-  /** Returns false on a system without {@code /proc}, such as macOS. */
-  private static boolean sharesStdin(ProcessHandle process) {
+  private static boolean hasOpen(ProcessHandle process, String file) {
+    String[] descriptors = new File("/proc/" + process.pid() + "/fd").list();
+    return descriptors != null
+        && Stream.of(descriptors).anyMatch(descriptor -> fileOf(process, descriptor).equals(file));
+  }
+
+  /** Names an open file, as in {@code pipe:[7]}. An unknown file has a name that no other has. */
+  private static String fileOf(ProcessHandle process, String descriptor) {
+    Path link = Path.of("/proc/" + process.pid() + "/fd", descriptor);
     try {
-      return Files.isSameFile(
-          Path.of("/proc/self/fd/0"), Path.of("/proc/" + process.pid() + "/fd/0"));
+      return Files.readSymbolicLink(link).toString();
     } catch (IOException e) {
-      return false;
+      return link.toString();
     }
   }
 }

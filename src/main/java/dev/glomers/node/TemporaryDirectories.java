@@ -79,12 +79,19 @@ final class TemporaryDirectories {
     return startTime(pid).map(start -> root.resolve("glomers-" + pid + "-" + start));
   }
 
-  /** Returns the harness's directory, if it exists and is private to the current user. */
-  Optional<Path> find() throws IOException {
-    Optional<Path> path = path();
-    boolean isUsable =
-        path.isPresent() && Files.exists(path.get()) && isPrivateDirectory(path.get());
-    return isUsable ? path : Optional.empty();
+  /**
+   * Returns the directory that the harness's nodes have created when their test began.
+   *
+   * @throws StorageException if there is none, as when a launcher was taken for the harness
+   */
+  Path getExisting() throws IOException {
+    if (path().filter(Files::exists).isEmpty()) {
+      throw new StorageException(
+          "glomers.data-dir: must be set, because this node was restarted, and cannot find the"
+              + " journals of its test in "
+              + root);
+    }
+    return getOrCreate();
   }
 
   /**

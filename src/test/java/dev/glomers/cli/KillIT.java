@@ -7,6 +7,7 @@ import dev.glomers.Suite;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -100,7 +102,8 @@ class KillIT {
    */
   private void killAndRestartRepeatedly(String part, Client client) throws IOException {
     for (int round = 0; round < ROUNDS; round++) {
-      try (NodeProcess node = start(node(part))) {
+      try (NodeProcess node =
+          round == 0 ? new NodeProcess(node(part), 0, "c0") : start(node(part))) {
         // This read is sent before the node has even begun to recover from its journal.
         readAndCheck(node, client);
         valuesByRequestId.clear();
@@ -294,7 +297,8 @@ class KillIT {
         List.of(
             List.of(),
             List.of("sh", "-c", "\"$0\"; exit"),
-            List.of("bash", "-c", "cat | \"$0\" | cat")));
+            List.of("bash", "-c", "cat | \"$0\" | cat"),
+            List.of("bash", "-c", "cat | \"$0\"; exit")));
   }
 
   /** A kill ends only the launcher script, and the node behind it sees the end of its input. */
@@ -310,6 +314,35 @@ class KillIT {
   @EnabledOnOs(OS.LINUX)
   void nodeKeepsItsWritesBehindALauncherThatIsNoShell() throws IOException {
     assertKeepsItsWritesUntilANewTestBegins(List.of("timeout", "60"));
+  }
+
+  /** The second script begins its test while the first script's node is down. */
+  @Test
+  @Tag("long")
+  @EnabledOnOs(OS.LINUX)
+  void twoShellScriptsThatRunTestsKeepSeparateJournals() throws IOException {
+    String harness =
+        """
+        call() {
+          coproc NODE { exec target/nodes/3a-broadcast; }
+          echo '{"dest":"n0",'$1',"body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}
+                {"dest":"n0","src":"c1","body":{"msg_id":2,'$2'}}' >&"${NODE[1]}"
+          head -n 2 <&"${NODE[0]}"
+          kill -9 "$NODE_PID"
+          wait
+        }
+        call '"id":0,"src":"c0"' '"type":"broadcast","message":'$1
+        if [ "$1" = 1 ]; then
+          bash -c "$0" "$0" 2
+          call '"id":900,"src":"c9"' '"type":"read"'
+        fi
+        """;
+    ProcessBuilder command = new ProcessBuilder("bash", "-c", harness, harness, "1");
+    command.environment().put("TMPDIR", dataDirectory.toString());
+
+    assertThat(command.start().inputReader(StandardCharsets.UTF_8).lines())
+        .last(InstanceOfAssertFactories.STRING)
+        .contains("\"messages\":[1]");
   }
 
   private void assertKeepsItsWritesUntilANewTestBegins(List<String> launcher) throws IOException {

@@ -87,7 +87,7 @@ class TemporaryDirectoriesTest {
 
   @Test
   void lookingForTheDirectoryDoesNotCreateIt() throws Exception {
-    assertThat(directories.find()).isEmpty();
+    assertThatThrownBy(directories::getExisting).isInstanceOf(StorageException.class);
     assertThat(root).isEmptyDirectory();
   }
 

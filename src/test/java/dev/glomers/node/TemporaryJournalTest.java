@@ -109,12 +109,29 @@ class TemporaryJournalTest {
   }
 
   @Test
-  void restartedNodeThatFindsNoJournalSaysWhereItLooked() {
+  void restartedNodeThatFindsNoDirectoryOfItsTestStops() {
+    Storage journal =
+        start(Reason.RESTART, Optional.empty(), root).temporaryJournal("gossip").orElseThrow();
+
+    assertThat(journal.open("n1", replayed::add)).isCompletedExceptionally();
+    assertThatThrownBy(postedTasks.get(0)::run)
+        .isInstanceOf(StorageException.class)
+        .hasMessageContainingAll(root.toString(), "glomers.data-dir");
+  }
+
+  @Test
+  void nodeThatWasKilledBeforeItHadAJournalStartsEmptyAndSaysSo() {
+    init(Reason.NEW_TEST, Optional.empty(), root);
+
     open(start(Reason.RESTART, Optional.empty(), root), "gossip");
-    assertThat(log)
-        .singleElement()
-        .asString()
-        .contains("no journal at " + root, "glomers.data-dir");
+
+    assertThat(log).singleElement().asString().contains("no journal at " + root, "starts empty");
+  }
+
+  @Test
+  void restartedNodeSaysThatItsDataDirectoryHasNoJournal() {
+    open(startInDataDirectory(Reason.RESTART), "gossip");
+    assertThat(log).singleElement().asString().contains("no journal at " + root, "starts empty");
   }
 
   @Test
