@@ -1,6 +1,7 @@
 package dev.glomers.config;
 
 import dev.glomers.support.text.Notice;
+import dev.glomers.support.text.Shipped;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
@@ -14,14 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class MissingUnitInterceptor implements ConfigSourceInterceptor {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Matches the names of our durations. The declared types would need the class index, which slows
-   * down a node's start. A user's own property does not match, because it may be a plain number.
-   */
+  /** A user's own property is not among these durations, because it may be a plain number. */
   private static final Pattern DURATION =
       Pattern.compile(
-          "glomers\\.((gossip|consensus|textbook)\\..*(interval|delay|guard)"
-              + "|drain-timeout|txn\\.catch-up-timeout)");
+          "glomers\\.(" + String.join("|", Shipped.DURATIONS).replace(".", "\\.") + ")");
 
   @Override
   public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.support.index.ClassIndex;
-import io.smallrye.config.ConfigMappings;
+import dev.glomers.support.text.Shipped;
 import io.smallrye.config.PropertiesConfigSource;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -15,11 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.jboss.jandex.AnnotationInstance;
-import org.jboss.jandex.AnnotationTarget;
-import org.jboss.jandex.Type;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,10 +76,8 @@ class MissingUnitInterceptorTest {
 
   @Test
   void everyDeclaredDurationOutsideTheTestPropertiesGetsTheNotice() {
-    Set<String> names = declaredDurations();
-    names.removeIf(name -> !name.startsWith("glomers.") || name.startsWith("glomers.part."));
-
-    assertThat(names)
+    assertThat(Shipped.DURATIONS)
+        .map(name -> "glomers." + name)
         .contains("glomers.drain-timeout", "glomers.textbook.retry-delay")
         .allSatisfy(
             name ->
@@ -93,38 +85,6 @@ class MissingUnitInterceptorTest {
                     .singleElement()
                     .asString()
                     .contains(name + "=210 means"));
-  }
-
-  private static Set<String> declaredDurations() {
-    Set<String> names = new TreeSet<>();
-    for (ConfigMappings.ConfigClass mapping : DeclaredProperties.mappings()) {
-      ConfigMappings.getProperties(mapping)
-          .forEach(
-              (name, property) -> {
-                if (isDuration(property.getMethod().getGenericReturnType().getTypeName())) {
-                  names.add(name);
-                }
-              });
-    }
-    for (AnnotationInstance usage : ClassIndex.index().getAnnotations(ConfigProperty.class)) {
-      if (usage.value("name") != null && isDuration(typeOf(usage.target()).toString())) {
-        names.add(usage.value("name").asString());
-      }
-    }
-    return names;
-  }
-
-  private static Type typeOf(AnnotationTarget target) {
-    return switch (target.kind()) {
-      case FIELD -> target.asField().type();
-      case METHOD -> target.asMethod().returnType();
-      case RECORD_COMPONENT -> target.asRecordComponent().type();
-      default -> target.asMethodParameter().type();
-    };
-  }
-
-  private static boolean isDuration(String typeName) {
-    return typeName.contains(Duration.class.getName());
   }
 
   private static Part partWith(Map<String, String> properties) {

@@ -2,23 +2,13 @@ package dev.glomers.spec;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
+import dev.glomers.support.text.Shipped;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Names the code that a test runs, so that a user cannot mistake our solution for their own. */
 public final class WhoseNodes {
-  /** The challenges that Glomers ships. A learner may add others to the same packages. */
-  private static final String OURS =
-      """
-      echo unique-ids broadcast counter kafka txn g-set lin-kv list-append
-      textbook-echo textbook-counting-ids textbook-unique-ids
-      textbook-local-broadcast textbook-flooding textbook-retries textbook-batching
-      textbook-read-write-counter textbook-cas-counter textbook-fresh-read-counter
-      textbook-local-log textbook-shared-log textbook-owned-log
-      textbook-local-txn textbook-replicated-txn textbook-atomic-txn
-      """;
-
   private WhoseNodes() {}
 
   /** Returns a sentence that says which code some tests have run. */
@@ -44,6 +34,6 @@ public final class WhoseNodes {
 
   /** Returns whether Glomers ships a challenge of this name. */
   public static boolean isOurs(String challenge) {
-    return List.of(OURS.split("\\s")).contains(challenge);
+    return Shipped.CHALLENGES.contains(challenge);
   }
 }

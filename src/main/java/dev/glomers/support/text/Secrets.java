@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,10 +18,11 @@ import java.util.stream.Stream;
  * <code>${MY_API_KEY}</code> in place of its value.
  */
 public final class Secrets {
-  /** Matches our own variables, with an optional profile. A user may declare other such names. */
-  private static final String OWN_SETTING =
-      "(_\\w+_)?GLOMERS_(CHALLENGE|SOLUTION|DURABILITY|DATA_DIR|DRAIN_TIMEOUT|PARTS|PASS_ENV|HOST"
-          + "|(PART|GOSSIP|CONSENSUS|TEXTBOOK|KAFKA|TXN)_.*)";
+  /** Matches a variable of ours. The group omits any profile and any index in a list. */
+  private static final String SETTING = "(?:_\\w+_)?GLOMERS_(\\w+?)(?:_\\d+_)?";
+
+  /** Our variables that set no property, without the prefix {@code GLOMERS_}. */
+  private static final List<String> PLAIN_VARIABLES = List.of("PARTS", "PASS_ENV", "HOST");
 
   /** A shorter value, such as {@code 1} or {@code true}, occurs in many texts by coincidence. */
   private static final int MIN_DISTINCTIVE_LENGTH = 8;
@@ -37,7 +40,12 @@ public final class Secrets {
 
   /** Returns whether a property or a variable is one of our own settings, and so is no secret. */
   public static boolean isOwnSetting(String name) {
-    return toVariableName(name).matches(OWN_SETTING);
+    Matcher setting = Pattern.compile(SETTING).matcher(toVariableName(name));
+    return setting.matches()
+        && Stream.of(Shipped.DURATIONS, Shipped.OTHER_PROPERTIES, PLAIN_VARIABLES)
+            .flatMap(List::stream)
+            .map(Secrets::toVariableName)
+            .anyMatch(setting.group(1).replace("PART_AGAIN_", "PART_")::equals);
   }
 
   /** Returns what we may write as the value of a variable, or of the property that it sets. */

@@ -3,7 +3,6 @@ package dev.glomers.session.beans;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.DeclaredProperties;
 import dev.glomers.output.report.ConfigReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.part.Part;
@@ -199,11 +198,17 @@ class SecretsTest {
     return readers.values().iterator().next().get();
   }
 
-  @Test
-  void everyPropertyThatWeDeclareIsOurOwnSetting() {
-    assertThat(DeclaredProperties.all())
-        .filteredOn(name -> name.startsWith("glomers."))
-        .isNotEmpty()
-        .allMatch(Secrets::isOwnSetting);
+  @ParameterizedTest
+  @CsvSource({
+    "GLOMERS_KAFKA_OFFSET_BLOCK, true",
+    "%5c-kafka.glomers.gossip.interval, true",
+    "glomers.part.again.nemesis[1], true",
+    "GLOMERS_PASS_ENV, true",
+    "GLOMERS_KAFKA_TOKEN, false",
+    "GLOMERS_PART_TOKEN, false",
+    "GLOMERS_GOSSIP_INTERVAL_TOKEN, false"
+  })
+  void prefixAloneMakesNoSettingOurs(String name, boolean isOurs) {
+    assertThat(Secrets.isOwnSetting(name)).isEqualTo(isOurs);
   }
 }
