@@ -432,7 +432,7 @@ class QuarkusProjectIT {
         starter.project().pom(), pom.replace(libraryVersion(), "1.0-1b6999d-00000000"));
     assertThat(run(1, "glomers check 1")).contains("glomers init quarkus --upgrade");
 
-    run(0, "glomers init quarkus --upgrade");
+    assertThat(run(0, "glomers init quarkus --upgrade")).contains("changelog.md");
 
     assertThat(starter.project().pom()).hasContent(pom);
   }

@@ -7,6 +7,7 @@ import dev.glomers.session.beans.BundledLibrary;
 import dev.glomers.session.project.Starter;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,6 +69,8 @@ final class InitCommand implements Callable<Integer> {
     if (upgrade) {
       UserError.throwUnless(starter == Starter.QUARKUS, "--upgrade applies only to quarkus");
       out.println("The project now has the library " + upgradeLibrary() + ".");
+      out.println("Even beans that still compile may need the steps in the changelog:");
+      out.println("  " + Installation.find().locate("src/docs/changelog.md"));
       return ExitStatus.OK.code();
     }
     List<String> files = starter == Starter.QUARKUS ? writeQuarkus() : starter.writeTo(directory);

@@ -69,6 +69,12 @@ public record Installation(Path home, Path config) {
     return config.resolveSibling("");
   }
 
+  /** Says where a page of the manual is. The Docker image has no copy of the manual. */
+  public String locate(String page) {
+    Path file = project().resolve(page);
+    return Files.exists(file) ? file.toString() : page + " in the source of Glomers";
+  }
+
   /** Returns the build's directory of compiled classes and resources, which a package lacks. */
   public Path classes() {
     return home.resolve("classes");

@@ -6,10 +6,7 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
-import dev.glomers.session.course.Lesson;
 import dev.glomers.support.installation.Installation;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,13 +43,9 @@ final class HintGiver {
 
   void printWalkthrough() {
     Course.lessonOf(part)
-        .map(lesson -> "The walkthrough has the solution: " + pageOf(lesson))
+        .map(
+            lesson ->
+                "The walkthrough has the solution: " + Installation.find().locate(lesson.page()))
         .ifPresent(text -> out.printSection(Layout.current().item(text)));
-  }
-
-  /** The Docker image and a separate project have no copy of the manual. */
-  private static String pageOf(Lesson lesson) {
-    Path file = Installation.find().project().resolve(lesson.page());
-    return Files.exists(file) ? file.toString() : lesson.page() + " in the source of Glomers";
   }
 }
