@@ -360,7 +360,9 @@ public final class Replica {
   public List<Arrival> arrivalsAfter(int count) {
     List<Arrival> live = new ArrayList<>();
     for (Slot slot : arrivals.between(count, arrivalCount)) {
-      if (!isObsolete(slot.arrival, version)) {
+      // A journal is compacted more often than the list is swept, so remember the answer.
+      slot.isKnownObsolete = slot.isKnownObsolete || isObsolete(slot.arrival, version);
+      if (!slot.isKnownObsolete) {
         live.add(slot.arrival);
       }
     }

@@ -15,6 +15,9 @@ final class Slots {
     /** Changes only when an item is dropped, and then keeps its log and its position. */
     Arrival arrival;
 
+    /** Whether the replica has found the arrival obsolete, which it then remains. */
+    boolean isKnownObsolete;
+
     Slot(int index, Arrival arrival) {
       this.index = index;
       this.arrival = arrival;
