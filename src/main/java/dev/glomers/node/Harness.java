@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * <p>The harness is the node's parent process, unless a launcher script starts the node without
  * {@code exec}. Each restart then has a new parent, so the harness is the first ancestor that is no
  * launcher. A harness writes the node's input and reads its output, whereas a launcher in any
- * language passes on its own streams.
+ * language passes on its own streams. Without {@code /proc}, as on macOS, the streams are unknown,
+ * so exactly the shells count as launchers.
  */
 final class Harness {
-  /** Without {@code /proc}, as on macOS, every shell counts as a launcher. */
   private static final Set<String> SHELLS =
       Set.of("sh", "ash", "bash", "busybox", "csh", "dash", "fish", "ksh", "mksh", "tcsh", "zsh");
 
@@ -36,15 +36,14 @@ final class Harness {
   }
 
   private static boolean isLauncher(ProcessHandle parent, ProcessHandle child) {
-    if (!Files.isDirectory(Path.of("/proc/self/fd"))) {
-      String program = parent.info().command().orElse("");
-      return SHELLS.contains(program.substring(program.lastIndexOf('/') + 1));
-    }
     String input = fileOf(child, "0");
+    String program = parent.info().command().orElse("");
+    boolean isShell = SHELLS.contains(program.substring(program.lastIndexOf('/') + 1));
     return input.equals(fileOf(parent, "0"))
         || fileOf(child, "1").equals(fileOf(parent, "1"))
-        // In a script such as "tee in.log | node | tee out.log", another child passes on the input.
-        || (fileOf(parent, "0").startsWith("pipe:") && !hasOpen(parent, input));
+        // In a script such as "tee in.log | node | tee out.log", other children pass on the
+        // streams.
+        || (isShell && !hasOpen(parent, input));
   }
 
   private static boolean hasOpen(ProcessHandle process, String file) {

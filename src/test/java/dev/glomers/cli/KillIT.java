@@ -316,6 +316,32 @@ class KillIT {
     assertKeepsItsWritesUntilANewTestBegins(List.of("timeout", "60"));
   }
 
+  /** The script's own input is a file, and the restart runs in a subshell. */
+  @Test
+  @Tag("long")
+  void scriptThatFeedsItsNodeThroughPipelinesKeepsItsJournal() throws IOException {
+    String harness =
+        """
+        lines() {
+          echo '{"dest":"n0",'$1',"body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}
+                {"dest":"n0","src":"c1","body":{"msg_id":2,'$2'}}'
+        }
+        exec </dev/null
+        lines '"id":0,"src":"c0"' '"type":"broadcast","message":1' | "$0" >/dev/null
+        echo "$(lines '"id":900,"src":"c9"' '"type":"read"' | "$0")"
+        """;
+    assertLastReadIsOfMessageOne("bash", "-c", harness, "target/nodes/3a-broadcast");
+  }
+
+  private void assertLastReadIsOfMessageOne(String... harness) throws IOException {
+    ProcessBuilder command = new ProcessBuilder(harness);
+    command.environment().put("TMPDIR", dataDirectory.toString());
+
+    assertThat(command.start().inputReader(StandardCharsets.UTF_8).lines())
+        .last(InstanceOfAssertFactories.STRING)
+        .contains("\"messages\":[1]");
+  }
+
   /** The second script begins its test while the first script's node is down. */
   @Test
   @Tag("long")
@@ -337,13 +363,31 @@ class KillIT {
           call '"id":900,"src":"c9"' '"type":"read"'
         fi
         """;
-    ProcessBuilder command = new ProcessBuilder("bash", "-c", harness, harness, "1");
-    command.environment().put("TMPDIR", dataDirectory.toString());
-
-    assertThat(command.start().inputReader(StandardCharsets.UTF_8).lines())
-        .last(InstanceOfAssertFactories.STRING)
-        .contains("\"messages\":[1]");
+    assertLastReadIsOfMessageOne("bash", "-c", harness, harness, "1");
   }
+
+  /** A peer of another version sends a delta that is no number. */
+  @Test
+  void nodeThatCannotApplyAnItemExitsAndKeepsItsOtherItems() throws Exception {
+    String lines =
+        """
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}
+        {"src":"c1","dest":"n0","body":{"type":"add","msg_id":2,"delta":4}}
+        {"src":"n1","dest":"n0","body":{"type":"batch","origin":"n1.a","hub":"n0","to":"","ack":0,\
+        "end":1,"at":0,"echo":0,"waited":0,"within":0,"next":0,"log":[["n1.a",0,["five"]]]}}
+        """;
+    durability = "temporary";
+    Path input = Files.writeString(dataDirectory.resolve("input"), lines);
+
+    assertThat(node("pn-counter").redirectInput(input.toFile()).start().waitFor()).isEqualTo(3);
+
+    assertThat(Files.readString(dataDirectory.resolve("stderr")).replaceAll("\\s+", " "))
+        .contains("cannot apply item 1 of n1.a", "five", "Items.apply");
+    Message read = startAndCall(node("pn-counter"), 900, "c9", "\"type\":\"read\"");
+    assertThat(read.body(Sum.class).value()).isEqualTo(4);
+  }
+
+  private record Sum(long value) {}
 
   private void assertKeepsItsWritesUntilANewTestBegins(List<String> launcher) throws IOException {
     ProcessBuilder command = new ProcessBuilder(new ArrayList<>(launcher));
