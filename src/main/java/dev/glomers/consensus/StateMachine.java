@@ -1,5 +1,8 @@
 package dev.glomers.consensus;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.MessageType;
@@ -9,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * A state machine with one handler for each type of command. A command is a record, such as a
@@ -27,8 +31,9 @@ import java.util.function.Function;
  * fit its record, or has a field that the record lacks.
  */
 public final class StateMachine {
-  /** Matches a JSON string, whose colons separate no field from its value. */
-  private static final String JSON_STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
+  /** Matches a JSON string. The second group matches if it names a field that is not null. */
+  private static final Pattern JSON_STRING =
+      Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")(\\s*:(?!\\s*null))?");
 
   private final Map<String, Handler<?>> handlers = new HashMap<>();
 
@@ -41,8 +46,8 @@ public final class StateMachine {
       C command = stored.as(commandClass);
       // Decoding ignores unknown fields, so only encoding the record again reveals a lost field.
       Json kept = Json.of(command);
-      if (!kept.equals(stored) && countFields(kept) < countFields(stored)) {
-        throw unreadable("its record would keep only %.200s".formatted(kept));
+      if (!kept.equals(stored)) {
+        requireAllFields(stored, kept);
       }
       return state -> function.apply(state, command);
     }
@@ -85,8 +90,24 @@ public final class StateMachine {
     return handler.decode(typed.command());
   }
 
-  private static long countFields(Json value) {
-    return value.toString().replaceAll(JSON_STRING, "").chars().filter(c -> c == ':').count();
+  private static void requireAllFields(Json stored, Json kept) {
+    Map<String, Long> keptCounts = countFieldNames(kept);
+    countFieldNames(stored)
+        .forEach(
+            (name, count) -> {
+              if (keptCounts.getOrDefault(name, 0L) < count) {
+                throw unreadable("its record lacks the field " + name);
+              }
+            });
+  }
+
+  /** Counts the fields at any depth, without regard to their order, which a set may change. */
+  private static Map<String, Long> countFieldNames(Json value) {
+    return JSON_STRING
+        .matcher(value.toString())
+        .results()
+        .filter(string -> string.group(2) != null)
+        .collect(groupingBy(string -> string.group(1), counting()));
   }
 
   private static RpcException unreadable(String reason) {

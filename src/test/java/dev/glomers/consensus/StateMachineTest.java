@@ -3,6 +3,7 @@ package dev.glomers.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.glomers.challenge.Configs;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
@@ -14,7 +15,9 @@ import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.TestReply;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** Tests a lock whose two commands have the same components. */
@@ -103,6 +106,39 @@ class StateMachineTest {
             RpcException.class, refusal -> assertThat(refusal.definite()).isTrue())
         .hasMessageContainingAll("steal", "lock");
     assertThat(call(1, "{'type':'acquire','lock':'a'}").isOk()).isTrue();
+  }
+
+  private record Lease(String lock, Optional<Object> holder) {}
+
+  /** Has the same number of fields as an {@link Acquire}, even if it was read from one. */
+  @JsonTypeName("acquire")
+  private record AcquireByName(Optional<String> name) {
+    AcquireByName {
+      name = name.or(() -> Optional.of("default"));
+    }
+  }
+
+  @Test
+  void renamedComponentStopsTheNodeEvenIfItHasADefault() {
+    call(0, "{'type':'acquire','lock':'a'}");
+    machine = new StateMachine().on(AcquireByName.class, (state, command) -> new AcquireOk());
+
+    assertThatThrownBy(
+            () -> {
+              cluster.node(0).restart();
+              cluster.run(Duration.ofSeconds(1));
+            })
+        .hasMessageContainingAll("the node stops", "lacks the field \"lock\"");
+  }
+
+  @Test
+  void nullThatReadsBackAsAnAbsentComponentIsNoLoss() {
+    machine.on(Lease.class, (state, command) -> new AcquireOk());
+    CompletionStage<Record> result =
+        cluster.node(0).challenge().raft.submit(new Lease("a", Optional.of(Json.NULL)));
+    cluster.run(Duration.ofSeconds(5));
+
+    assertThat(result).isCompletedWithValue(new AcquireOk());
   }
 
   @Test
