@@ -482,8 +482,8 @@ public final class Replication implements Observed {
         "item %d of %s".formatted(item.end(), item.log()),
         item.value(),
         cause,
-        "Change Items.apply so that it accepts this item. It may throw only an RpcException, for a"
-            + " new item of its own node, and before it changes anything.");
+        "Change Items.apply so that it accepts this item. It may throw only an RpcException, for an"
+            + " item of Replication.incarnation(), and before it changes anything.");
   }
 
   /** Must run whenever this node may have learned more about which items its peers hold. */
