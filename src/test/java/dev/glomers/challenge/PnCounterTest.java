@@ -7,6 +7,7 @@ import dev.glomers.simulation.TestReply;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,30 @@ class PnCounterTest {
     cluster.calm();
     cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, -2450);
+  }
+
+  /** The nodes forget replaced totals several times, also while a peer lags or is down. */
+  @Test
+  @Tag("long")
+  void nodesAgreeAfterTheyHaveForgottenMostOfTheirItems() {
+    TestCluster<Counter> cluster =
+        new TestCluster<>(3, Configs.gossip(Map.of()).andThen(Counter::new));
+    cluster.disturb(Duration.ofMillis(300), 0.1, 0.1);
+    for (int round = 0; round < 150; round++) {
+      switch (round) {
+        case 20 -> cluster.node(2).kill();
+        case 70 -> cluster.node(2).start();
+        case 110 -> cluster.node(0).restart();
+        default -> {}
+      }
+      for (int i = 0; i < 1000; i++) {
+        assertThat(add(cluster, i % 2, 1).isOk()).isTrue();
+      }
+      cluster.run(Duration.ofMillis(100));
+    }
+    cluster.calm();
+    cluster.run(CONVERGENCE_TIME.multipliedBy(3));
+    assertAllRead(cluster, 150_000);
   }
 
   @Test
