@@ -13,6 +13,7 @@ import dev.glomers.support.text.Spelling;
 import dev.glomers.support.text.TextResources;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.Expressions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +64,9 @@ public final class UnusedSettings {
       String property = activeName(setting.key(), profiles);
       // A key for an inactive profile keeps its prefix.
       if (!property.startsWith("%")) {
-        ConfigValue winner = part.configuration().getConfigValue(property);
+        // Another tool's variable may refer to itself, as in PATH=${PATH}:bin.
+        ConfigValue winner =
+            Expressions.withoutExpansion(() -> part.configuration().getConfigValue(property));
         if (winner.getRawValue() != null && !winner.getRawValue().equals(setting.value())) {
           result.add(new Overridden(setting, winner));
         }

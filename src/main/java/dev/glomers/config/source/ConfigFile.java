@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
@@ -32,7 +31,8 @@ public record ConfigFile(String name, String text) {
     try {
       String text = TextFiles.read(file);
       return new ConfigFile(
-          file.toString(), file.endsWith(FileNames.ENV) ? removeShellSyntax(text) : text);
+          file.toString(),
+          file.endsWith(FileNames.ENV) ? EnvFile.toProperties(file.toString(), text) : text);
     } catch (CharConversionException e) {
       throw new UserError(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -48,27 +48,6 @@ public record ConfigFile(String name, String text) {
     } catch (CharConversionException e) {
       throw new UserError(String.valueOf(e.getMessage()));
     }
-  }
-
-  /**
-   * Removes {@code export}, the quotes around a value, and a comment after a value.
-   *
-   * <p>Quarkus reads {@code .env} as a properties file, in which quotes and {@code #} are part of a
-   * value, and the user's own properties may rely on that. So this method changes only the lines
-   * that begin with {@code export}, and the variables of Glomers and Quarkus.
-   */
-  private static String removeShellSyntax(String envFile) {
-    // The groups capture the name, and the value in one of three forms.
-    Pattern assignment =
-        Pattern.compile(
-            """
-            ^ \\h* (?: export \\h+ | (?= GLOMERS_ | QUARKUS_ ) )
-            (\\w+) \\h* = \\h*
-            (?: "([^"\\v]*)" | '([^'\\v]*)' | (.*?) )
-            \\h* (?: (?<= \\h ) \\# [^\\r\\n]* )? $
-            """,
-            Pattern.COMMENTS | Pattern.MULTILINE);
-    return assignment.matcher(envFile).replaceAll("$1=$2$3$4");
   }
 
   boolean isEnvFile() {

@@ -21,8 +21,9 @@ public final class Secrets {
   /** Matches a variable of ours. The group omits any profile and any index in a list. */
   private static final String SETTING = "(?:_\\w+_)?GLOMERS_(\\w+?)(?:_\\d+_)?";
 
-  /** Our variables that set no property, without the prefix {@code GLOMERS_}. */
-  private static final List<String> PLAIN_VARIABLES = List.of("PARTS", "PASS_ENV", "HOST");
+  /** Our variables that set no property. */
+  public static final List<String> PLAIN_VARIABLES =
+      List.of("GLOMERS_PARTS", "GLOMERS_PASS_ENV", "GLOMERS_HOST");
 
   /** A shorter value, such as {@code 1} or {@code true}, occurs in many texts by coincidence. */
   private static final int MIN_DISTINCTIVE_LENGTH = 8;
@@ -41,8 +42,11 @@ public final class Secrets {
   /** Returns whether a property or a variable is one of our own settings, and so is no secret. */
   public static boolean isOwnSetting(String name) {
     Matcher setting = Pattern.compile(SETTING).matcher(toVariableName(name));
-    return setting.matches()
-        && Stream.of(Shipped.DURATIONS, Shipped.OTHER_PROPERTIES, PLAIN_VARIABLES)
+    if (!setting.matches()) {
+      return false;
+    }
+    return PLAIN_VARIABLES.contains(setting.group())
+        || Stream.of(Shipped.DURATIONS, Shipped.OTHER_PROPERTIES)
             .flatMap(List::stream)
             .map(Secrets::toVariableName)
             .anyMatch(setting.group(1).replace("PART_AGAIN_", "PART_")::equals);

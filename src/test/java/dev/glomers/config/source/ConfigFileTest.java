@@ -1,6 +1,7 @@
 package dev.glomers.config.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,32 @@ class ConfigFileTest {
   @Test
   void usersOwnVariableKeepsItsQuotesAsInQuarkus() throws IOException {
     assertThat(readEnv("MY_JSON=\"a\" # b").getValue("my.json")).isEqualTo("\"a\" # b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DIR=C:\\tools\\",
+        "export DIR=C:\\tools\\",
+        "DIR=C:\\\\tools\\\\",
+        "DIR=C:\\users\\me",
+        "export DIR=\"$HOME/`id`\""
+      })
+  void lineOfAnotherToolHasNoEffectOnOurs(String line) throws IOException {
+    ConfigSource source = readEnv(line + "\r\nGLOMERS_DATA_DIR=${HOME:/}data\r\n");
+    assertThat(source.getValue("glomers.data-dir")).isEqualTo("${HOME:/}data");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"$HOME/data\"", "${DIR:-data}", "~/data", "$(pwd)", "C:\\data"})
+  void valueOfOursThatNeedsAShellIsRefusedWithItsLine(String value) {
+    assertThatThrownBy(() -> readEnv("A=1\nGLOMERS_DATA_DIR=" + value))
+        .hasMessageContainingAll(".env: line 2", "GLOMERS_DATA_DIR");
+  }
+
+  @Test
+  void variableThatSetsNoPropertyIsLeftOut() throws IOException {
+    assertThat(readEnv("GLOMERS_PASS_ENV=FANOUT").getPropertyNames()).isEmpty();
   }
 
   @Test

@@ -40,6 +40,12 @@ class TuningTest {
   }
 
   @Test
+  void variableOfAnotherToolMayReferToItself() throws IOException {
+    prepend(".env", "TOOL_PORT=${TOOL_PORT:-3000}");
+    assertThat(warnings("3d")).isEmpty();
+  }
+
+  @Test
   void editedValueAppliesWithoutAWarning() throws IOException {
     setIntervalOf3d("50ms");
     assertThat(valueOf("3d", INTERVAL)).isEqualTo("50ms");
