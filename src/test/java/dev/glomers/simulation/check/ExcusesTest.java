@@ -94,7 +94,15 @@ class ExcusesTest {
   }
 
   @Test
-  void slowNetworkExcusesOnlyTimeouts() {
+  void slowNetworkExcusesANodeThatIsTemporarilyUnavailable() {
+    NodeFactory electing =
+        failing(
+            ExcuseNodes.REGISTERS, ErrorCode.TEMPORARILY_UNAVAILABLE, ExcusesTest::isInMainPhase);
+    assertInconclusive(run(slowLinKv(), electing));
+  }
+
+  @Test
+  void slowNetworkExcusesNoOtherError() {
     NodeFactory crashing =
         failing(ExcuseNodes.REGISTERS, ErrorCode.CRASH, ExcusesTest::isInMainPhase);
     assertThat(anomalyKinds(run(slowLinKv(), crashing))).containsExactly("never-ok");

@@ -130,9 +130,7 @@ final class LivenessChecker implements Checker {
         Workloads.of(test).has(Trait.NEEDS_ROUND_TRIP)
             && SlowNetwork.canCauseTimeouts(test, workload);
     Optional<Operation> avoidable =
-        unexpected.stream()
-            .filter(failure -> !mayTimeOut || !failure.failedWith(ErrorCode.TIMEOUT))
-            .findFirst();
+        unexpected.stream().filter(failure -> !mayTimeOut || !showsDelay(failure)).findFirst();
     if (avoidable.isPresent() || probesFailed) {
       findings.add(
           CommonAnomalies.NEVER_OK,
@@ -140,6 +138,12 @@ final class LivenessChecker implements Checker {
     } else {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SLOW_NETWORK));
     }
+  }
+
+  /** A node that still waits for its peers, as in an election, may say so instead of timing out. */
+  private static boolean showsDelay(Operation failure) {
+    return failure.failedWith(ErrorCode.TIMEOUT)
+        || failure.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE);
   }
 
   /**
