@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,22 +81,6 @@ class ManualLinksTest {
           .as("README.md quotes outdated lines; copy the current ones from %s", file)
           .isEmpty();
     }
-  }
-
-  @Test
-  void readmeQuotesTheMessageCountsOfTheGeneratedResults() throws IOException {
-    String readme = Files.readString(README.file());
-    Pattern resultRow = Pattern.compile("(?m)^\\| ([1-6][a-e]?)-[^|]+(\\|[^|]+\\|[^|]+\\|)");
-
-    assertThat(resultRow.matcher(GeneratedSection.readPage("results.md")).results())
-        .isNotEmpty()
-        .allSatisfy(
-            row ->
-                assertThat(readme)
-                    .withFailMessage(
-                        "Copy %s from src/docs/results.md to the row of %s in README.md.",
-                        row.group(2), row.group(1))
-                    .containsPattern("\\| " + row.group(1) + ": .*" + Pattern.quote(row.group(2))));
   }
 
   @Test

@@ -16,21 +16,31 @@ import dev.glomers.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Generates the manual's table of simulated results, by running each part's official test. */
+/**
+ * Generates the README's and the manual's tables of simulated results, by running each part's
+ * official test.
+ */
 @Tag("long")
 class ResultsReferenceTest {
   /** The workloads in which the latency of a value is its staleness. */
   private static final Set<String> SET_WORKLOADS = Set.of("broadcast", "g-set");
 
+  /** An odd number, so that each median is the figure of a run. */
+  private static final int SEEDS = 11;
+
   @Test
-  void tableShowsTheFiguresOfBothSolutions() throws IOException {
+  void tablesShowTheMediansOfBothSolutions() throws IOException {
+    String readme = Files.readString(Path.of("README.md"));
     StringBuilder table =
         new StringBuilder(
             """
@@ -38,13 +48,25 @@ class ResultsReferenceTest {
             | --- | --: | --: | --: | --: |
             """);
     for (Part part : Parts.find().withWorkload()) {
-      Figures tuned = measure(part);
+      Figures tuned = measureMedians(part);
+      Figures textbook =
+          part.textbookChallenge().isPresent()
+              ? measureMedians(part.with(Map.of("glomers.solution", "textbook")))
+              : Figures.NONE;
       boolean sendsMessages = tuned.find(Figure.MSGS_PER_OP).orElseThrow() > 0;
       if (sendsMessages) {
-        table.append(row(part, tuned));
+        table.append(row(part, textbook, tuned));
       }
+      // The README's row of a part has the part, two links, and then the two figures.
+      readme =
+          readme.replaceFirst(
+              "(?m)^(\\| %s: (?:[^|]*\\| ){3})[^|]*\\|[^|]*".formatted(Course.numberOf(part)),
+              "$1%s | %s "
+                  .formatted(
+                      textbook.format(Figure.MSGS_PER_OP), tuned.format(Figure.MSGS_PER_OP)));
     }
     new GeneratedSection("results.md", "simulated results").assertIsUpToDate(table.toString());
+    assertIsUpToDate(Path.of("README.md"), readme);
   }
 
   /** The class {@code Course} reads this table, so that {@code check} can show a comparison. */
@@ -69,20 +91,25 @@ class ResultsReferenceTest {
                   figures.find(Figure.LATENCY_MAX).orElseThrow()));
     }
 
-    Path file = Path.of("src/workbench/resources/dev/glomers/course/textbook-figures.tsv");
+    assertIsUpToDate(
+        Path.of("src/workbench/resources/dev/glomers/course/textbook-figures.tsv"),
+        table.toString());
+  }
+
+  private static void assertIsUpToDate(Path file, String text) throws IOException {
     if (Boolean.getBoolean(GeneratedSection.UPDATE_PROPERTY)) {
-      Files.writeString(file, table);
+      Files.writeString(file, text);
     }
     assertThat(file)
         .as("to regenerate %s, run ./mvnw test -Dtest='*ReferenceTest' -Dmanual.update", file)
-        .hasContent(table.toString());
+        .hasContent(text);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"lin-kv", "txn-list-append"})
   void tradeOffOfTheConsensusIntervalIsUpToDate(String name) {
     Part part = Parts.find().get(name).with(Map.of("glomers.consensus.interval", "375ms"));
-    Figures figures = measure(part);
+    Figures figures = measure(part, 1);
 
     assertThat(Path.of("src/docs/results.md"))
         .content(UTF_8)
@@ -94,12 +121,8 @@ class ResultsReferenceTest {
                     figures.find(Figure.LATENCY_MEDIAN).orElseThrow()));
   }
 
-  private static String row(Part part, Figures tuned) {
+  private static String row(Part part, Figures textbook, Figures tuned) {
     OfficialTest test = part.tests().get(0);
-    Figures textbook =
-        part.textbookChallenge().isPresent()
-            ? measure(part.with(Map.of("glomers.solution", "textbook")))
-            : Figures.NONE;
     Figure staleness =
         SET_WORKLOADS.contains(test.workload()) ? Figure.LATENCY_MAX : Figure.WORST_LAG;
     return "| %s%s | %s | %s | %s | %s |\n"
@@ -112,9 +135,27 @@ class ResultsReferenceTest {
             tuned.format(staleness));
   }
 
-  /** Runs the part's first official test with the default seed of {@code glomers simulate}. */
-  private static Figures measure(Part part) {
-    Run run = Simulation.of(part, part.tests().get(0)).run(1);
+  private static Figures measureMedians(Part part) {
+    List<Figures> runs =
+        IntStream.rangeClosed(1, SEEDS).mapToObj(seed -> measure(part, seed)).toList();
+    Map<Figure, Double> medians = new EnumMap<>(Figure.class);
+    for (Figure figure : Figure.values()) {
+      double[] values =
+          runs.stream()
+              .flatMap(run -> run.find(figure).stream())
+              .mapToDouble(value -> value)
+              .sorted()
+              .toArray();
+      if (values.length > 0) {
+        medians.put(figure, values[values.length / 2]);
+      }
+    }
+    return new Figures(medians);
+  }
+
+  /** Runs the part's first official test. */
+  private static Figures measure(Part part, long seed) {
+    Run run = Simulation.of(part, part.tests().get(0)).run(seed);
 
     assertThat(run.anomalies()).as("the anomalies of %s", part.name()).isEmpty();
     assertThat(run.measured().overLimit(part.limit())).isEmpty();
