@@ -152,7 +152,7 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("unanswered", FAILED_OPERATION, AFTER_RECOVERY)
           .meaning(
-              "A final operation timed out, or got an error even after its retries. In the"
+              "A final operation timed out, or got an error in up to nine attempts. In the"
                   + " simulator, this kind also covers any timeout during an endless loop of"
                   + " messages.")
           .basis(REQUESTS_ARE_SERVED)

@@ -219,8 +219,9 @@ public final class TransactionAnomalies {
           .kind("lost-write", MISSING_DATA, AFTER_RECOVERY)
           .meaning(
               "A committed write to a register is gone, and no newer write has replaced it."
-                  + " A kill excuses the loss if only killed nodes had seen the write, and none of"
-                  + " them is a simulated bean with a journal or a process with a `temporary` one.")
+                  + " The loss is excused if every node that had seen the write was killed. A"
+                  + " simulated bean with a journal, or a process with a `temporary` journal, has"
+                  + " no such excuse.")
           .basis(
               new Requirement(
                   Source.statement("6a").byInference(), "No committed write may vanish."))
