@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.Suite;
 import dev.glomers.challenge.Echo;
 import dev.glomers.consensus.RaftBugs;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Row;
 import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.part.Figures;
 import dev.glomers.simulation.Exposures;
+import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.workload.PlantedBug.Expectation;
 import dev.glomers.workload.counter.CounterBugs;
@@ -68,6 +72,34 @@ class PlantedBugsTest {
   @MethodSource("brokenNodes")
   void checkersCatchEachBugInItsSmallestTest(PlantedBug bug) throws IOException {
     exposures.assertExposed(bug.name(), bug.simulation().test(), bug::assertIsJudgedAsExpected);
+  }
+
+  static Stream<PlantedBug> brokenNodesWithFaults() {
+    return brokenNodes().filter(bug -> !bug.simulation().test().nemesis().isEmpty());
+  }
+
+  @ParameterizedTest
+  @MethodSource("brokenNodesWithFaults")
+  @Tag("long")
+  void explanationOfAFailureThatNeedsAFaultShowsOne(PlantedBug bug) {
+    exposures.run(
+        bug.name(),
+        bug.simulation().test(),
+        (test, seed) -> {
+          Simulation simulation = bug.simulation().testing(test);
+          Plan withoutFaults =
+              new Plan(List.of(), simulation.run(seed).plan().orElseThrow().operations());
+          boolean needsFault = simulation.testing(withoutFaults.applyTo(test)).run(seed).valid();
+          List<Row> rows = Explainer.explain(simulation, seed, Figures.NONE).orElseThrow().rows();
+          return assertThat(rows)
+              .matches(all -> !needsFault || all.stream().anyMatch(PlantedBugsTest::showsFault));
+        });
+  }
+
+  private static boolean showsFault(Row row) {
+    return row instanceof Row.FaultEdge
+        || row instanceof Row.NodeEvent
+        || row.text().matches(".*(DROPPED|NOT DELIVERED|only now).*");
   }
 
   @ParameterizedTest

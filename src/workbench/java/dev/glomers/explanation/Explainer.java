@@ -36,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a run is invalid or exceeds a limit.
@@ -65,7 +66,8 @@ public final class Explainer {
    */
   public static Optional<Explanation> explain(Simulation simulation, long seed, Figures limits) {
     Transcript transcript = Transcript.withFields();
-    return explain(simulation.withOrigins().run(seed, transcript), transcript, limits);
+    Run run = simulation.withOrigins().run(seed, transcript);
+    return explain(simulation, run, transcript, limits, shown -> {});
   }
 
   /**
@@ -75,15 +77,22 @@ public final class Explainer {
    * @param transcript the messages of that run
    */
   public static Optional<Explanation> explain(Run run, Transcript transcript, Figures limits) {
-    return explain(run, transcript, limits, shown -> {});
+    return explain(/* simulation= */ null, run, transcript, limits, shown -> {});
   }
 
-  /** Does the same, and lets the caller add source lines and fields to the chosen messages. */
+  /**
+   * Does the same, and lets the caller add source lines and fields to the chosen messages.
+   *
+   * @param simulation repeats the run to learn whether its failure needs a fault; may be null
+   */
   public static Optional<Explanation> explain(
-      Run run, Transcript transcript, Figures limits, Consumer<List<RecordedMessage>> addDetails) {
+      @Nullable Simulation simulation,
+      Run run,
+      Transcript transcript,
+      Figures limits,
+      Consumer<List<RecordedMessage>> addDetails) {
     if (!run.valid()) {
-      return Optional.of(
-          explain(run.gravestAnomaly(), new RecordedRun(run, transcript), addDetails));
+      return Optional.of(explainAnomaly(simulation, new RecordedRun(run, transcript), addDetails));
     }
     List<String> exceeded = run.measured().overLimit(limits);
     return exceeded.isEmpty()
@@ -118,8 +127,11 @@ public final class Explainer {
         LIMIT, /* isCause= */ false, String.join("; ", exceededLimits), details, /* rule= */ "");
   }
 
-  private static Explanation explain(
-      Anomaly anomaly, RecordedRun run, Consumer<List<RecordedMessage>> addDetails) {
+  private static Explanation explainAnomaly(
+      @Nullable Simulation simulation,
+      RecordedRun run,
+      Consumer<List<RecordedMessage>> addDetails) {
+    Anomaly anomaly = run.run().gravestAnomaly();
     AnomalyKind kind = AnomalyKinds.named(anomaly.kind());
     Focus focus = new Focus(run, kind.gravity(), anomaly.evidence());
     ValuePath path = new ValuePath(focus);
@@ -133,8 +145,18 @@ public final class Explainer {
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
     StoreWork work = new StoreWork(focus, storeCalls);
     List<RecordedMessage> slice = Slice.select(focus, path, work, facts, leads);
+    boolean lacksNeededFault =
+        simulation != null
+            && !NeededFault.isShown(slice, Timeline.rows(focus, slice, facts))
+            && NeededFault.passesWithoutFaults(simulation, run.run());
+    if (lacksNeededFault) {
+      slice = new NeededFault(focus).addTouchedExchange(slice);
+    }
     addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
+    if (lacksNeededFault && !NeededFault.isShown(slice, rows)) {
+      rows = new NeededFault(focus).addFaultItself(rows);
+    }
     List<Wait> blocked = waits.describe();
     List<Wait> blockedOrSilent =
         Stream.concat(blocked.stream(), waits.describeSilentHandlers(slice).stream()).toList();

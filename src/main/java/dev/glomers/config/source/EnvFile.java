@@ -62,7 +62,7 @@ final class EnvFile {
     }
     if (Secrets.isOwnSetting(name) && SHELL_SYNTAX.matcher(nameAndValue[1]).find()) {
       throw new UserError(
-          ("%s: no shell reads %s, so write its plain value, or use ${NAME} or ${NAME:default}")
+          "%s: no shell reads %s, so write its plain value, or use ${NAME} or ${NAME:default}"
               .formatted(location, name));
     }
     return assignment;

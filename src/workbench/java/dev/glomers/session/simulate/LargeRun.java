@@ -30,7 +30,7 @@ public record LargeRun(Simulation simulation, Run run, Transcript transcript) {
 
   /** Returns the explanation, or empty if the run is valid and within the limits. */
   public Optional<Explanation> explain(Figures limits) {
-    return Explainer.explain(run, transcript, limits, this::addDetails);
+    return Explainer.explain(simulation, run, transcript, limits, this::addDetails);
   }
 
   private void addDetails(List<RecordedMessage> shown) {
