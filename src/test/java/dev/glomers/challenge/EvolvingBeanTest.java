@@ -201,7 +201,6 @@ class EvolvingBeanTest {
   /** One cluster that goes through one change. */
   private static final class Upgrade {
     private final Engine engine;
-    private final Change change;
     private final boolean takesSnapshots;
     private final TestCluster<Challenge> cluster;
     private final Set<Integer> acknowledged = new HashSet<>();
@@ -213,7 +212,6 @@ class EvolvingBeanTest {
 
     Upgrade(Engine engine, Change change, boolean takesSnapshots, long seed) {
       this.engine = engine;
-      this.change = change;
       this.takesSnapshots = takesSnapshots;
       version = change.before;
       cluster = new TestCluster<>(NODES, seed, engine == Engine.RAFT ? this::raft : this::gossip);

@@ -112,7 +112,7 @@ class StateMachineTest {
 
   /** Has the same number of fields as an {@link Acquire}, even if it was read from one. */
   @JsonTypeName("acquire")
-  private record AcquireByName(Optional<String> name) {
+  record AcquireByName(Optional<String> name) {
     AcquireByName {
       name = name.or(() -> Optional.of("default"));
     }
