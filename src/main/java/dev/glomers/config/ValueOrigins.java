@@ -7,6 +7,7 @@ import io.quarkus.runtime.LaunchMode;
 import io.smallrye.common.expression.Expression;
 import io.smallrye.common.expression.Expression.Flag;
 import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SysPropConfigSource;
 import java.util.ArrayList;
@@ -41,7 +42,8 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
   }
 
   private boolean isSetByUser(String property) {
-    ConfigValue value = config.getConfigValue(property);
+    // Another tool's variable may refer to itself, as in PATH=${PATH}:bin.
+    ConfigValue value = Expressions.withoutExpansion(() -> config.getConfigValue(property));
     int ordinal = value.getConfigSourceOrdinal();
     if (ordinal == Ordinals.OVERRIDES) {
       return true;

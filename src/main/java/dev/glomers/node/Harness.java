@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  *
  * <p>The harness is the node's parent process, unless a launcher script starts the node without
  * {@code exec}. Each restart then has a new parent, so the harness is the first ancestor that is no
- * launcher. A harness writes the node's input and reads its output, whereas a launcher in any
- * language passes on its own streams. Without {@code /proc}, as on macOS, the streams are unknown,
- * so exactly the shells count as launchers.
+ * launcher. A harness writes the node's input and reads its output, whereas a launcher passes on
+ * one of its own streams, or is a shell. Without {@code /proc}, as on macOS, the streams are
+ * unknown, so exactly the shells count as launchers.
  */
 final class Harness {
   private static final Set<String> SHELLS =

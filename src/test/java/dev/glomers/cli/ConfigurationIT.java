@@ -42,6 +42,20 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  void linesOfOtherToolsInTheEnvFileCauseNoErrorAndNoWarning() throws Exception {
+    Files.writeString(
+        workDirectory.resolve(".env"),
+        """
+        TOOL_PORT=${TOOL_PORT:-3000}
+        TOOL_DIR=C:\\tools\\
+        GLOMERS_GOSSIP_INTERVAL=123ms
+        """);
+    Result result = run(Map.of(), "", glomers("config", "3d"));
+    assertThat(result.out()).contains("interval=123ms");
+    assertThat(result.err()).doesNotContain("backslash");
+  }
+
+  @Test
   void profileWithoutACommandRunsThatPartsNode() throws Exception {
     writeConfig("application-ids.properties", "glomers.challenge=unique-ids");
     Map<String, String> profiles = Map.of("QUARKUS_PROFILE", "1-echo,ids");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Converts a {@code .env} file, which other tools share, to a properties file with the same lines.
- * Another tool's line has no effect on our lines, and our values mean what they say or are refused.
+ * A value of ours that only a shell could read is refused.
  *
  * <p>Quarkus reads {@code .env} as a properties file, in which quotes and {@code #} are part of a
  * value, and the user's own properties may rely on that. So only the lines that begin with {@code
@@ -28,7 +28,7 @@ final class EnvFile {
 
   /** Matches what a shell would expand or unescape, apart from the expressions of Quarkus. */
   private static final Pattern SHELL_SYNTAX =
-      Pattern.compile("^~|[`\\\\]|\\$[\\w(]|\\$\\{\\w+:?[-=?+]");
+      Pattern.compile("^\\w+=~|`|\\\\.|(?<!\\$)\\$[\\w(]|\\$\\{\\w+:?[-=?+]");
 
   /** Matches the backslash of a text such as C:&#92;users, which is no valid Unicode escape. */
   private static final Pattern FALSE_ESCAPE =
@@ -39,11 +39,15 @@ final class EnvFile {
   static String toProperties(String file, String text) {
     String[] lines = text.lines().toArray(String[]::new);
     for (int i = 0; i < lines.length; i++) {
+      boolean followsBackslash = i > 0 && lines[i - 1].matches("(?s).*(?<!\\\\)\\\\(\\\\\\\\)*");
+      // The backslash may also end a Windows path, which has no blank before or after it.
+      boolean isContinuation =
+          followsBackslash && (lines[i - 1].endsWith(" \\") || lines[i].matches("(?s)\\h.*"));
       Matcher assignment = ASSIGNMENT.matcher(lines[i]);
-      if (assignment.matches()) {
-        lines[i] = convert(assignment.replaceFirst("$1=$2$3$4"), file + ": line " + (i + 1));
-        if (i > 0 && lines[i - 1].endsWith("\\")) {
-          lines[i - 1] += " "; // Otherwise that line would continue with this one.
+      if (assignment.matches() && !isContinuation) {
+        lines[i] = convert(assignment, file + ": line " + (i + 1));
+        if (followsBackslash) {
+          lines[i - 1] += "\\";
         }
       }
       lines[i] = FALSE_ESCAPE.matcher(lines[i]).replaceAll("$0$0");
@@ -51,20 +55,26 @@ final class EnvFile {
     return String.join("\n", lines);
   }
 
-  private static String convert(String assignment, String location) {
-    String[] nameAndValue = assignment.split("=", 2);
-    String name = nameAndValue[0];
+  private static String convert(Matcher assignment, String location) {
+    String name = assignment.group(1);
+    boolean isSingleQuoted = assignment.group(3) != null;
+    String line = assignment.replaceFirst("$1=$2$3$4");
+    // A shell that has read the file has set a real variable, which overrides the line.
+    boolean isOverridden = System.getenv(name) != null;
     if (Secrets.PLAIN_VARIABLES.contains(name)) {
-      if (System.getenv(name) == null) {
+      if (!isOverridden) {
         Notice.printOnce("%s: ignored %s, which must be a real variable".formatted(location, name));
       }
       return "";
     }
-    if (Secrets.isOwnSetting(name) && SHELL_SYNTAX.matcher(nameAndValue[1]).find()) {
+    if (Secrets.isOwnSetting(name)
+        && !isSingleQuoted
+        && !isOverridden
+        && SHELL_SYNTAX.matcher(line).find()) {
       throw new UserError(
           "%s: no shell reads %s, so write its plain value, or use ${NAME} or ${NAME:default}"
               .formatted(location, name));
     }
-    return assignment;
+    return line;
   }
 }

@@ -65,6 +65,20 @@ class ConfigFileTest {
         .hasMessageContainingAll(".env: line 2", "GLOMERS_DATA_DIR");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"'/a$b'", "/a$$b", "/a,\\\n  b"})
+  void valueOfOursThatNeedsNoShellIsAccepted(String value) throws IOException {
+    assertThat(readEnv("GLOMERS_DATA_DIR=" + value).getValue("glomers.data-dir"))
+        .startsWith("/a")
+        .endsWith("b");
+  }
+
+  @Test
+  void continuationOfAnotherToolsLineIsNotOurs() throws IOException {
+    ConfigSource source = readEnv("RUN=docker run -e \\\n  GLOMERS_DATA_DIR=~/data \\\n  image");
+    assertThat(source.getValue("glomers.data-dir")).isNull();
+  }
+
   @Test
   void variableThatSetsNoPropertyIsLeftOut() throws IOException {
     assertThat(readEnv("GLOMERS_PASS_ENV=FANOUT").getPropertyNames()).isEmpty();
