@@ -79,7 +79,7 @@ public final class Replica {
   /** The number of arrivals that {@link #checkInvariants} has already checked. */
   private int checkedCount;
 
-  /** The version vector of the items among those arrivals. */
+  /** The version vector of the items among those arrivals, if the logs may have gaps. */
   private final VersionVector checkedVersion = new VersionVector();
 
   /** A log's name, and the slots of its items by position. {@link #arrivals} has the same slots. */
@@ -395,9 +395,11 @@ public final class Replica {
       Arrival arrival = slot.arrival;
       if (!(arrival instanceof Item item)) {
         always.holds("the node holds every stable item", arrival.end() <= length(arrival.log()));
+      } else if (!dropsItems()) {
+        always.has(item.log(), item.value());
       } else {
         for (int end = checkedVersion.length(item.log()) + 1; end <= item.end(); end++) {
-          always.has(item.log(), dropsItems() ? end : item.value());
+          always.has(item.log(), end);
         }
         checkedVersion.include(item);
       }

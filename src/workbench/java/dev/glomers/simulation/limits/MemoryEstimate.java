@@ -105,8 +105,8 @@ public final class MemoryEstimate {
       return;
     }
     // Each node tracks its peers, and has a replica of all data.
-    add(NODES, nodes * nodes, 500);
-    double replicaBytes = workload.retainedBytes().getOrDefault(Retained.REPLICA, 70.0);
+    add(NODES, nodes * nodes, 600);
+    double replicaBytes = workload.retainedBytes().getOrDefault(Retained.REPLICA, 80.0);
     add(NODES + ", " + OPERATIONS, nodes * steps, replicaBytes);
     if (part.property("glomers.gossip.topology", String.class, "star").equals("mesh")) {
       // Each node of a mesh tracks, for each peer, how much the peer has of each node's data.
