@@ -164,7 +164,8 @@ class HintsTest {
 
     Explanation explanation = new ScriptedBug("g-counter", 5, handler).explain(1);
 
-    assertThat(explanation.factKinds()).contains(Fact.Kind.ERROR_PASSED_ON);
+    // The shrinker keeps both facts, and so cannot remove every write.
+    assertThat(explanation.factKinds()).contains(Fact.Kind.ERROR_PASSED_ON, Fact.Kind.STALE_REPLY);
     assertThat(explanation.hint()).startsWith("The key exists");
   }
 

@@ -7,6 +7,7 @@ import dev.glomers.history.Anomaly;
 import dev.glomers.history.Evidence;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
@@ -16,6 +17,25 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SweepVerdictTest {
+  @Test
+  void maelstromsVerdictIsNotPredictedFromAShrunkRun() {
+    TestCase whole = TestCases.official("1-echo");
+    OfficialTest fewOperations = new Plan(List.of(), List.of(0, 1)).applyTo(whole.test());
+    TestCase shrunk = new TestCase(whole.spec(), whole.part(), whole.name(), fewOperations);
+    Run valid = Simulation.of(fewOperations, collaborators -> new Echo()).run(1);
+    String anomaly = "[{\"kind\":\"unanswered\",\"words\":\"an echo\",\"beyond_maelstrom\":true}]";
+    String line =
+        SweepLine.of(new Sweep(whole), valid)
+            .toJson()
+            .replace("\"anomalies\":[]", "\"anomalies\":" + anomaly);
+
+    for (TestCase testCase : List.of(whole, shrunk)) {
+      Sweep sweep = new Sweep(testCase);
+      sweep.add(SweepLine.parse(line).toRun("echo"));
+      assertThat(sweep.remarkOnMaelstrom().isPresent()).isEqualTo(testCase.equals(whole));
+    }
+  }
+
   @Test
   void inconclusiveSeedIsNotCountedAsValidEvenIfItComesFromASweepLine() {
     OfficialTest test = Tests.of("echo", 1, 5, 2, 0);

@@ -7,6 +7,7 @@ import dev.glomers.history.Anomaly;
 import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.check.Timeouts;
 import dev.glomers.simulation.fault.FaultEffects;
@@ -306,7 +307,9 @@ public final class Sweep {
    * whole verdict is often unknown, as for a run that ended early.
    */
   public Optional<String> remarkOnMaelstrom() {
-    if (invalidCount() == 0 || maelstromFindsAnomaly) {
+    // Maelstrom may well fail the run of which a shrunk run is only a part.
+    boolean isShrunk = testCase.test().find(TestOption.OPERATIONS).isPresent();
+    if (invalidCount() == 0 || maelstromFindsAnomaly || isShrunk) {
       return Optional.empty();
     }
     String objection = maelstromObjections.stream().findFirst().map(", but "::concat).orElse("");

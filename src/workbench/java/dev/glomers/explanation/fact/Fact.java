@@ -47,11 +47,11 @@ public record Fact(
     /** A write without cas replaced a value that its sender had not read. */
     OVERWRITE,
 
-    /** A store answered from an outdated copy. */
-    STALE_REPLY,
-
     /** A node's error reply has the code and the text of an error that the node had received. */
     ERROR_PASSED_ON,
+
+    /** A store answered from an outdated copy. */
+    STALE_REPLY,
 
     /** Values were still reaching the failing node when its time to recover ran out. */
     BACKLOG,

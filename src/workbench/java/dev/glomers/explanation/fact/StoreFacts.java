@@ -41,7 +41,18 @@ final class StoreFacts {
     if (focus.evidence().expectedSum().isPresent()) {
       return focus.failingCall().stream().flatMap(this::explainSum);
     }
-    return focus.evidence().subjectValue().isPresent() ? explainValue().stream() : Stream.empty();
+    return focus.evidence().subjectValue().isPresent()
+        ? explainValue().stream()
+        : focus.failingCall().flatMap(this::explainError).stream();
+  }
+
+  /** Finds the error of an outdated copy that a node got before it refused a call. */
+  private Optional<Fact> explainError(Call call) {
+    return StoreCall.lastSeenBy(call, calls).stream()
+        .filter(read -> call.request().wasRefused() && call.spans(read.request()))
+        .filter(read -> read.reply().isError() && read.access().isStale())
+        .findFirst()
+        .map(this::describeStaleReply);
   }
 
   private Stream<Fact> explainSum(Call read) {
