@@ -47,7 +47,9 @@ final class NeededFault {
   }
 
   private static boolean isTouched(RecordedMessage message) {
-    return message.wasDropped() || message.longestDelay().isNotable(/* wasOvertaken= */ false);
+    return message.wasDropped()
+        || message.longestDelay().isNotable(/* wasOvertaken= */ false)
+        || message.waitInService().isNotable(/* wasOvertaken= */ false);
   }
 
   /**
@@ -57,7 +59,7 @@ final class NeededFault {
   List<RecordedMessage> addTouchedExchange(List<RecordedMessage> slice) {
     Optional<RecordedMessage> request =
         focus.serverMessages().stream()
-            .filter(message -> isTouched(message) || waitedInService(message) > 0)
+            .filter(message -> isTouched(message) || message.waitInService().nanos() > 0)
             .max(byRelevance())
             .map(touched -> touched.request().orElse(touched));
     Optional<RecordedMessage> next = request.flatMap(this::findNextStep);
@@ -78,15 +80,6 @@ final class NeededFault {
             touched -> touched.request().orElse(touched).hasArrived() && !touched.isError())
         .thenComparingLong(
             touched -> touched.arrivedNanos() - touched.request().orElse(touched).sentNanos());
-  }
-
-  /** Returns for how long a service has held back a reply. Only a fault makes a service wait. */
-  private static long waitedInService(RecordedMessage reply) {
-    return reply
-        .request()
-        .filter(RecordedMessage::isToService)
-        .map(request -> reply.sentNanos() - request.arrivedNanos())
-        .orElse(0L);
   }
 
   private boolean isCausedByCallOfAnomaly(RecordedMessage message) {

@@ -8,6 +8,7 @@ import dev.glomers.explanation.recording.FieldChange;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Preemption;
+import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import dev.glomers.workload.evidence.SourceLine;
@@ -57,6 +58,7 @@ final class Timeline {
     rows.addAll(
         latest(
             messages.stream().filter(timeline::arrivedLate).map(Timeline::toArrivalRow).toList()));
+    rows.addAll(latest(timeline.slowServiceRows()));
     Preemption.mostRelevant(focus.run().transcript().preemptions(), timeline::relevanceOf).stream()
         .map(timeline::toNote)
         .distinct()
@@ -167,6 +169,24 @@ final class Timeline {
     String text =
         nameOf(late) + " reaches " + late.dest() + " only now: " + late.longestDelay().reason();
     return new Row.Note(late.arrivedNanos(), late.dest(), text, List.of());
+  }
+
+  private List<Row> slowServiceRows() {
+    List<Row> rows = new ArrayList<>();
+    for (RecordedMessage reply : messages) {
+      RecordedMessage request = reply.request().orElse(reply);
+      if (reply.waitInService().isNotable(isOvertaken(request))) {
+        String text =
+            "%s answers %s of %s only now: %s"
+                .formatted(
+                    reply.src(),
+                    nameOf(request),
+                    Phrases.time(request.sentNanos()),
+                    reply.waitInService().reason());
+        rows.add(new Row.Note(reply.sentNanos(), reply.dest(), text, List.of()));
+      }
+    }
+    return rows;
   }
 
   private boolean arrivedLate(RecordedMessage message) {

@@ -261,6 +261,14 @@ public final class RecordedMessage {
     return src().equals(other.src()) && dest().equals(other.dest()) && hasContentOf(other);
   }
 
+  /** Returns for how long a service has held back this reply. Only a fault makes a service wait. */
+  public PacketDelay waitInService() {
+    return request()
+        .filter(RecordedMessage::isToService)
+        .map(asked -> new PacketDelay(sentNanos() - asked.arrivedNanos(), "the store was slow"))
+        .orElse(PacketDelay.NONE);
+  }
+
   /** Returns whether another message has the same type and payload. */
   public boolean hasContentOf(RecordedMessage other) {
     return type().equals(other.type()) && payload().toString().equals(other.payload().toString());
