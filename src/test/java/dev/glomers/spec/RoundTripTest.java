@@ -115,7 +115,8 @@ class RoundTripTest {
   @Test
   void savedFailureOfACargoProjectIsReadBack(@TempDir Path directory) throws IOException {
     SavedModule module = SavedModule.of(CARGO_PROJECT, "ab");
-    String json = new SavedFailure("4", 1, Map.of(), Map.of(), "lost", "1", 4, module).toJson();
+    String json =
+        new SavedFailure("4", 1, Map.of(), Map.of(), "lost", "1", 4, module, null).toJson();
 
     Path file = Files.writeString(directory.resolve("failure.json"), json);
 

@@ -31,6 +31,16 @@ class SavedFailureTest {
   @TempDir Path directory;
 
   @Test
+  void failureOfAUsersBeanIsNotReplayedWithOurSolution() {
+    SavedFailure saved =
+        new SavedFailure("4-g-counter", 1, Map.of(), Map.of(), "", "", 6, null, "my-counter");
+
+    assertThatThrownBy(() -> saved.toSpec(null))
+        .isInstanceOf(UserError.class)
+        .hasMessageContainingAll("my-counter", "project");
+  }
+
+  @Test
   void savedFailureRoundTripsEvenWithNotesAppendedToTheFile() throws IOException {
     SavedFailure saved =
         new SavedFailure(
@@ -41,6 +51,7 @@ class SavedFailureTest {
             "wrong: 3",
             "1.0",
             2,
+            null,
             null);
     assertThat(read(saved.toJson() + "\n")).isEqualTo(saved);
     assertThat(read(saved.toJson() + "\nseen on the slow machine only\n")).isEqualTo(saved);
@@ -180,7 +191,8 @@ class SavedFailureTest {
     UserProgram program =
         new UserProgram(home.resolve("original"), UserProgram.Kind.CARGO, null, List.of());
     String json =
-        new SavedFailure("1-echo", 1, Map.of(), Map.of(), "", "", 4, SavedModule.of(program, ""))
+        new SavedFailure(
+                "1-echo", 1, Map.of(), Map.of(), "", "", 4, SavedModule.of(program, ""), null)
             .locatedIn(home.resolve("original/failure.json"))
             .toJson();
 

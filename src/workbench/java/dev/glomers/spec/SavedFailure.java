@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of the program that saved the failure
  * @param format the version of the file format
  * @param module the WebAssembly module that the nodes ran, or null if they ran a Java solution
+ * @param bean the name of the user's challenge that the nodes ran, if any
  */
 @RegisterForReflection
 public record SavedFailure(
@@ -53,7 +54,9 @@ public record SavedFailure(
     String version,
     int format,
     @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
-        @Nullable SavedModule module) {
+        @Nullable SavedModule module,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+        @Nullable String bean) {
   /** Migrates a file of format 1, which used other names for the latency distributions. */
   public SavedFailure {
     if (format < 2) {
@@ -74,6 +77,7 @@ public record SavedFailure(
     // The other properties include the effects of a profile, and an address cannot select one.
     Map<String, String> properties = new TreeMap<>(testCase.spec().properties());
     properties.keySet().removeIf(name -> name.startsWith("quarkus."));
+    String challenge = testCase.part().challenge();
     return new SavedFailure(
         testCase.part().name(),
         failure.run().seed(),
@@ -82,7 +86,8 @@ public record SavedFailure(
         failure.anomaly().toString(),
         BuildVersion.text(),
         CURRENT_FORMAT,
-        module.orElse(null));
+        module.orElse(null),
+        module.isPresent() || WhoseNodes.isOurs(challenge) ? null : challenge);
   }
 
   /** Reads a saved failure. Any text after the JSON object, such as a user's notes, is ignored. */
@@ -113,7 +118,8 @@ public record SavedFailure(
 
   private SavedFailure withModule(UnaryOperator<SavedModule> change) {
     SavedModule changed = module == null ? null : change.apply(module);
-    return new SavedFailure(part, seed, options, properties, anomaly, version, format, changed);
+    return new SavedFailure(
+        part, seed, options, properties, anomaly, version, format, changed, bean);
   }
 
   /** Returns whether the running version of Glomers saved this failure. */
@@ -154,7 +160,7 @@ public record SavedFailure(
    *
    * @param replacement the user's program to test instead of the saved nodes, or null. It gets the
    *     saved module's arguments unless it has arguments of its own.
-   * @throws UserError if an option is unknown, or if the saved module is needed but is missing
+   * @throws UserError if an option is unknown, or if the saved module or bean is missing
    */
   public TestSpec toSpec(@Nullable UserProgram replacement) {
     List<String> arguments = new ArrayList<>(List.of(part));
@@ -168,9 +174,17 @@ public record SavedFailure(
             .build();
     // An unknown part is reported when the test runs.
     List<Part> parts = Parts.find().matching(part);
-    return parts.isEmpty()
-        ? spec
-        : FormerDefaults.restore(spec, format, parts.get(0), spec.program() == null);
+    if (parts.isEmpty()) {
+      return spec;
+    }
+    if (bean != null
+        && replacement == null
+        && WhoseNodes.isOurs(parts.get(0).with(properties).challenge())) {
+      throw new UserError(
+          "--replay: your challenge %s has saved this failure, so replay it in that challenge's project"
+              .formatted(bean));
+    }
+    return FormerDefaults.restore(spec, format, parts.get(0), spec.program() == null);
   }
 
   private @Nullable UserProgram programToReplay(@Nullable UserProgram replacement) {
