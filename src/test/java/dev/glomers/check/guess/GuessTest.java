@@ -63,6 +63,17 @@ class GuessTest {
   }
 
   @Test
+  void scriptThatIsNamedForAPartCountsWithoutItsExecutableBit() throws IOException {
+    String script = "#!/usr/bin/env python3\n# stdin in_reply_to\n";
+    write("broadcast-3a.py", script);
+    write("broadcast.py", script);
+    write("broadcast_multi.py", script);
+    write("main.py", script + "import broadcast_multi").toFile().setExecutable(true);
+
+    assertThat(nodes()).containsExactlyInAnyOrder("--bin broadcast-3a.py", "--bin main.py");
+  }
+
+  @Test
   void finderListsJvmNodesButNoToolsOrTests() throws IOException {
     String main = "public static void main(String[] args) { new Server(); }";
     write("pom.xml", "");

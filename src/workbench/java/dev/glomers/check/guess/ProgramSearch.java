@@ -2,6 +2,7 @@ package dev.glomers.check.guess;
 
 import dev.glomers.guest.rust.CargoProject;
 import dev.glomers.guest.rust.CargoWorkspace.Binary;
+import dev.glomers.session.course.Course;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.session.project.ProjectFiles;
@@ -262,9 +263,10 @@ final class ProgramSearch {
   }
 
   private void findScripts() {
+    List<Path> executables =
+        files.stream().filter(Files::isExecutable).filter(ProgramSearch::isScript).toList();
     for (Path file : files) {
-      if (Files.isExecutable(file)
-          && INTERPRETER.matcher(FileSnapshot.readStart(file)).lookingAt()) {
+      if (executables.contains(file) || lacksOnlyChmod(file, executables)) {
         boolean isTest = TEST_SCRIPT.matcher(ProjectFiles.nameOf(file)).matches();
         (isTest ? tools : scripts).add(programAt(file, Kind.FILE, null));
       }
@@ -273,6 +275,24 @@ final class ProgramSearch {
       Path file = fileOf(script);
       add(script, scripts.size(), List.of(file), () -> imports.filesUsedBy(file));
     }
+  }
+
+  private static boolean isScript(Path file) {
+    return INTERPRETER.matcher(FileSnapshot.readStart(file)).lookingAt();
+  }
+
+  /**
+   * Recognizes a script such as {@code broadcast-3a.py}, whose part must not pass with another
+   * script. A script beside compiled nodes is a leftover, and an imported script is a library.
+   */
+  private boolean lacksOnlyChmod(Path file, List<Path> executables) {
+    UserProgram script = programAt(file, Kind.FILE, null);
+    return nodes.isEmpty()
+        && Course.challenges().stream()
+            .filter(challenge -> names.namesChallenge(script, challenge))
+            .anyMatch(challenge -> names.namesPart(script, Course.lessonsOf(challenge)))
+        && isScript(file)
+        && executables.stream().noneMatch(other -> imports.filesUsedBy(other).contains(file));
   }
 
   /**

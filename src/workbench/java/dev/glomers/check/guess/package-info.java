@@ -4,11 +4,12 @@
  *
  * <ol>
  *   <li><b>Programs</b> are Go main packages, Cargo binaries, Java or Kotlin files with a main
- *       method, and executable scripts with a {@code #!} line that names no shell. Tests, build
- *       output, Maelstrom's demos, nested repositories and stray Go files outside a module do not
- *       count. A program is dropped unless its source has a word such as {@code echo_ok}, or
- *       imports Maelstrom's library. The project's own library counts as the source of a short or
- *       an only program, and of one with a name like cmd/echo.
+ *       method, and executable scripts with a {@code #!} line that names no shell. Among scripts,
+ *       one that is named for a part counts even without its executable bit. Tests, build output,
+ *       Maelstrom's demos, nested repositories and stray Go files outside a module do not count. A
+ *       program is dropped unless its source has a word such as {@code echo_ok}, or imports
+ *       Maelstrom's library. The project's own library counts as the source of a short or an only
+ *       program, and of one with a name like cmd/echo.
  *   <li><b>The user's keys</b> in an edited {@code glomers.properties} win. A key such as {@code
  *       3b.go} also covers each later part of its challenge that no program's path names.
  *   <li><b>A path names a challenge</b> by a word (echo, unique, ids, broadcast, counter, kafka,
