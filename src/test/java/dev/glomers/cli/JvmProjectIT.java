@@ -135,6 +135,13 @@ class JvmProjectIT {
   }
 
   @Test
+  void programThatPrintsItsUsageHasNoVerdict() throws Exception {
+    write("usage", "#!/bin/sh\necho 'usage: node echo|ids' >&2\n");
+
+    assertThat(check("chmod +x usage", "--bin ./usage", 2)).contains("cannot start", "1.args=");
+  }
+
+  @Test
   void programThatCannotStartHasNoVerdictAndItsCause() throws Exception {
     assertThat(check(JAVAC, "--bin java -- -cp classes Missing", 2))
         .contains("cannot start", "Missing");

@@ -65,7 +65,10 @@ final class ProtocolHints {
                   + " errors."),
           new StderrHint(
               "No such file|Cannot find module '/|Unable to access jarfile|find or load main class",
-              "A node starts in the directory for temporary files: name files by absolute paths."));
+              "A node starts in the directory for temporary files: name files by absolute paths."),
+          new StderrHint(
+              "(?i)\\busage:",
+              "If the node needs arguments, add a line such as 1.args=echo to glomers.properties, or pass them after --."));
 
   private static final String SOURCE_HINT =
       "src must be the node_id from init: send nothing before init has arrived.";

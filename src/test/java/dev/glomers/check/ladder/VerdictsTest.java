@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.challenge.Counter;
+import dev.glomers.challenge.textbook.FloodingBroadcast;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.output.report.ExplanationPrinter;
 import dev.glomers.output.terminal.Layout;
@@ -18,6 +19,7 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Invariants;
+import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.session.nodes.NodesUnderTest;
@@ -37,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -322,6 +325,39 @@ class VerdictsTest {
 
     assertThat(pass.basis())
         .matches("\\d+ runs, 3[01] of them official, with partitions of up to 2\\d s");
+  }
+
+  @Test
+  @Tag("long")
+  void exceededLimitCitesSourceLines() throws Exception {
+    PartResult result = check("3e", Wiring.of(Parts.find().get("3e"), FloodingBroadcast.class));
+
+    assertThat(textOf(result)).contains("limit", "FloodingBroadcast.java:");
+  }
+
+  private static CompletionStage<GenerateOk> retryCasOfMissingKey(KvClient store) {
+    return store
+        .cas("missing", 0, 1)
+        .thenApply(done -> new GenerateOk(Json.of(1)))
+        .exceptionallyCompose(failure -> retryCasOfMissingKey(store));
+  }
+
+  @Test
+  @Tag("long")
+  void endlessRetriesFailWithACommand() throws Exception {
+    PartResult result =
+        check(
+            "2",
+            node ->
+                (cluster, on) ->
+                    on.request(
+                        Generate.class,
+                        request ->
+                            retryCasOfMissingKey(
+                                new KvClient("seq-kv", node.bus(), node.scheduler()))));
+
+    assertThat(labelOf(result)).isEqualTo("FAILED");
+    assertThat(result.finding().orElseThrow().report().replayCommand()).contains("--jitter");
   }
 
   @Test

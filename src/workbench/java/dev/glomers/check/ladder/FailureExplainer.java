@@ -9,6 +9,7 @@ import dev.glomers.history.Anomaly;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
+import dev.glomers.session.simulate.LargeRun;
 import dev.glomers.session.simulate.SimulatedTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -16,6 +17,7 @@ import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.text.Notice;
+import dev.glomers.sweep.Sweep;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import dev.glomers.workload.evidence.ProtocolViolation;
@@ -51,7 +53,7 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   Finding explain(Outcome outcome, String summary) {
     try {
       FailureReport report =
-          isWorthShrinking(outcome) ? shrinkAndExplain(outcome) : explainAsItRan(outcome);
+          isWorthShrinking(outcome) ? shrinkAndExplain(outcome) : explainWholeRun(outcome);
       if (!canCommandShow(outcome)) {
         report = report.withoutCommands();
       }
@@ -87,8 +89,8 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   }
 
   /**
-   * The command {@code simulate} does not show the messages of a loop. No other command looks at
-   * the space of the IDs, or provokes real processes with a lower commit.
+   * The command {@code simulate} neither shows a storm nor reports a loop. No other command looks
+   * at the space of the IDs, or provokes real processes with a lower commit.
    */
   private boolean canCommandShow(Outcome outcome) {
     boolean mayBeProvoked =
@@ -96,10 +98,14 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
             && runner.ladder().isOfficial(outcome.trial())
             && !outcome.hasFailed()
             && outcome.run().gravestAnomaly().kind().equals("commit-went-back");
-    return !StormProbe.endedInStorm(outcome.run())
-        && runner.busyLoop().isEmpty()
+    return !isOfStormProbe(outcome)
         && !mayBeProvoked
         && outcome.run().anomalies().stream().noneMatch(UniqueIdsChecker.SMALL_ID_SPACE::matches);
+  }
+
+  private static boolean isOfStormProbe(Outcome outcome) {
+    return StormProbe.endedInStorm(outcome.run())
+        || outcome.run().anomalies().stream().anyMatch(CommonAnomalies.BUSY_LOOP::matches);
   }
 
   private static Optional<StderrExcerpt> crashOf(Run run) {
@@ -123,11 +129,38 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   }
 
   static FailureReport explainAsItRan(Outcome outcome) {
-    Run run =
-        outcome.isOnlyOverLimit() ? outcome.run().without(Anomaly::isWeakness) : outcome.run();
     Explanation explanation =
-        Explainer.explain(run, outcome.transcript(), outcome.sweep().limits()).orElseThrow();
+        Explainer.explain(runToExplain(outcome), outcome.transcript(), outcome.sweep().limits())
+            .orElseThrow();
     return FailureReport.of(outcome.sweep(), explanation.withSourceText(SourceFiles::read));
+  }
+
+  private static Run runToExplain(Outcome outcome) {
+    return outcome.isOnlyOverLimit() ? outcome.run().without(Anomaly::isWeakness) : outcome.run();
+  }
+
+  /** A trial records no source lines of beans, so this method repeats it for the shown messages. */
+  private FailureReport explainWholeRun(Outcome outcome) {
+    boolean isBlocked =
+        outcome.run().anomalies().stream().anyMatch(CommonAnomalies.BLOCKED::matches);
+    if (!runner.isSimulated() || isBlocked || isOfStormProbe(outcome)) {
+      return explainAsItRan(outcome);
+    }
+    Simulation simulation = runner.simulationOf(outcome.trial());
+    Sweep sweep = outcome.sweep();
+    if (runner.busyLoop().isPresent()) {
+      // The command that repeats the run needs the jitter that the trial has got.
+      sweep = runner.newSweep(simulation.test());
+      sweep.add(outcome.run());
+    }
+    Explanation explanation =
+        runner.runsBeans()
+            ? new LargeRun(simulation, runToExplain(outcome), outcome.transcript())
+                .explain(outcome.sweep().limits())
+                .orElseThrow()
+                .withSourceText(SourceFiles::read)
+            : explainAsItRan(outcome).explanation();
+    return FailureReport.of(sweep, explanation);
   }
 
   private FailureReport shrinkAndExplain(Outcome outcome) throws IOException {

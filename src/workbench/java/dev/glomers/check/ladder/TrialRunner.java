@@ -131,6 +131,19 @@ final class TrialRunner implements AutoCloseable {
         .continuingAfterBrokenInvariant();
   }
 
+  /**
+   * Returns the simulation that runs a trial, which has jitter once the nodes are known to loop.
+   */
+  Simulation simulationOf(Trial trial) {
+    OfficialTest test = trial.test();
+    Simulation simulation =
+        busyLoop.isEmpty()
+            ? simulationOf(test)
+            : simulationOf(test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build())
+                .knowingOfLoop();
+    return simulation.limitingEventsPerSecond(stormLimit(trial));
+  }
+
   /** Returns the module that a saved failure has to record. The nodes must be simulated. */
   Optional<SavedModule> savedModule() {
     return ((NodesUnderTest.Simulated) nodes).toSaved();
@@ -305,18 +318,11 @@ final class TrialRunner implements AutoCloseable {
   }
 
   private Run simulate(Trial trial, Trace trace, boolean mayEndEarly) {
-    OfficialTest test = trial.test();
-    Simulation simulation =
-        busyLoop.isEmpty()
-            ? simulationOf(test)
-            : simulationOf(test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build())
-                .knowingOfLoop();
+    Simulation simulation = simulationOf(trial);
     if (mayEndEarly) {
-      simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
+      simulation = simulation.endingEarly(AnomalyKinds.failuresOf(trial.test().workload()));
     }
-    return simulation
-        .limitingEventsPerSecond(stormLimit(trial))
-        .run(trial.seed(), Trace.all(trace, newPollingGuard()));
+    return simulation.run(trial.seed(), Trace.all(trace, newPollingGuard()));
   }
 
   /** A node that polls is slow to simulate, so real processes take over if they can. */
@@ -367,7 +373,7 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /** The part's limits apply only to the sweep of an official test. */
-  private Sweep newSweep(OfficialTest test) {
+  Sweep newSweep(OfficialTest test) {
     int index = ladder.indexInPart(test);
     if (index >= 0) {
       TestSpec official = spec.but().optionsOf(test, List.of(part.tests().get(index))).build();
@@ -412,7 +418,6 @@ final class TrialRunner implements AutoCloseable {
     if (run.operations() == 0
         && !run.valid()
         && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
-        && exited.exitStatus() != 0
         && nodes.exitsWithoutInput()) {
       String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
       throw new BuildFailure(
