@@ -201,6 +201,29 @@ class PageIT {
     tab.assertShows("#happenings", "You drop the next message from n0 to n1.");
   }
 
+  @ParameterizedTest
+  @CsvSource({"kill, Start, start", "pause, Resume, resume", "cut, Heal, mend"})
+  @Tag("long")
+  void doubleClickInjectsAFaultAndOnlyALaterClickUndoesIt(String verb, String label, String undo) {
+    tab.open("part=3c" + NO_FAULTS + "&at=4");
+    tab.page.evaluate(
+        """
+        window.millis = 0;
+        addEventListener("click", event => Object.defineProperty(event, "timeStamp", { value: millis }), true);
+        """);
+    tab.node("n1").click();
+    tab.page.click("#" + verb);
+    tab.assertShows("#" + verb, label);
+
+    tab.page.evaluate("window.millis = 250");
+    tab.page.click("#" + verb);
+    assertThat(tab.page.evaluate("acts().join()")).isEqualTo("4 " + verb + " n1");
+
+    tab.page.evaluate("window.millis = 1000");
+    tab.page.click("#" + verb);
+    assertThat((String) tab.page.evaluate("acts().join()")).endsWith(undo + " n1");
+  }
+
   @Test
   @Tag("long")
   void settingsDialogExplainsInvalidValuesAndAppliesValidOnes() {
