@@ -93,6 +93,22 @@ class OwnProgramIT {
   }
 
   @Test
+  @Requires({Tool.GO, Tool.NODE})
+  void killAfterAnEditIsShown() throws Exception {
+    assertThat(startGlomers("init", "go").waitFor()).isZero();
+    GoNodes.useStandInLibrary(project);
+    open(startGlomers("watch", "1", "--go", "./cmd/echo", "--at", "4"));
+
+    Files.writeString(
+        project.resolve("cmd/echo/edit.go"), "package main\nfunc init() { println(2222) }\n");
+    tab.node("n0").click();
+    clickForNewRun("#kill");
+
+    tab.assertShows("#banner", "Your node has changed");
+    assertThat(tab.node("n0")).containsText("killed");
+  }
+
+  @Test
   void controlsKeepOrNameABean() throws Exception {
     assertThat(startGlomers("init", "quarkus").waitFor()).isZero();
     open(startGlomers("watch", "1"));

@@ -38,8 +38,8 @@ function setRequests(awaited) {
  * Shows the run of an address, which is the present run until `from`. If the address is refused, the present run stays,
  * and `complaint` says why.
  */
-async function load(address, complaint, from = 0) {
-  const mine = Object.assign(new AbortController(), { address, at: from ? exact(from) : address.get("at") });
+async function load(address, complaint, from = 0, at = address.get("at")) {
+  const mine = Object.assign(new AbortController(), { address, at });
   // The present run lacks the actions of earlier requests, and the events that have yet to arrive.
   from = mine.from = Math.min(from, view.run?.events.at(-1)?.[1] ?? 0, ...requests.map(request => request.from));
   const unchanged = view.run?.events.filter(event => event[1] < from) ?? [];
@@ -56,7 +56,7 @@ async function load(address, complaint, from = 0) {
       // The events before `from` are of the earlier build.
       if (from) {
         mine.abort();
-        return load(view.address, complaint);
+        return load(view.address, complaint, 0, requests.at(-1).at);
       }
     }
     if (loading !== mine) loading.abort();
@@ -151,7 +151,7 @@ function act(what) {
   next.append("do", `${exact(view.now)} ${what}`);
   // A later operation's number may be another's in the new run.
   if (view.followed?.operation.time > view.now) next.delete("follow");
-  load(next, ui.slip, view.now + 1);
+  load(next, ui.slip, view.now + 1, exact(view.now + 1));
 }
 
 function slipIn(request) {
