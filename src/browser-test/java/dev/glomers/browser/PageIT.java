@@ -224,6 +224,44 @@ class PageIT {
     assertThat((String) tab.page.evaluate("acts().join()")).endsWith(undo + " n1");
   }
 
+  /** A message without latency arrives when it is sent, but the page draws it for a moment. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0  | batch                                | true
+          60 | batch                                | true
+          0  | { time: batch.time + 1e7 }           | true
+          0  | { time: batch.time + 6e7 }           | false
+          0  | { time: batch.end, at: batch.endAt } | false
+          60 | { time: batch.end, at: batch.endAt } | false
+          """)
+  @Tag("long")
+  void dropNextDropsAMessageOnlyWhileItIsDrawnInFlight(
+      int latency, String moment, boolean isInFlight) {
+    tab.open(
+        "part=3c&v=6&rate=10&nemesis=none&time-limit=4&at=4&latency="
+            + latency
+            + FixedTuning.addressParameters("3c"));
+    String findBatch =
+        "view.run.messages.find(each => each.time > 4e9 && each.src === 'n0' && each.dest === 'n1')";
+    tab.page.evaluate("pace(SPEEDS.indexOf(0.2)); window.batch = " + findBatch);
+    tab.page.evaluate("goTo(" + moment + ")");
+    tab.node("n0").click();
+    tab.page.selectOption("#peer", "n1");
+    tab.assertShows("#lose", "n1");
+    tab.page.click("#lose");
+    tab.assertShows("#happenings", "You drop the next message from n0 to n1.");
+    tab.page.waitForFunction("view.run.isWhole");
+
+    assertThat(tab.page.evaluate(findBatch + ".lost === 'by hand'")).isEqualTo(isInFlight);
+    assertThat(tab.page.evaluate("view.now >= batch.time")).isEqualTo(true);
+    Object run = tab.runSnapshot();
+    tab.open(tab.clickAndReadClipboard("#link"));
+    assertThat(tab.runSnapshot()).isEqualTo(run);
+  }
+
   @Test
   @Tag("long")
   void settingsDialogExplainsInvalidValuesAndAppliesValidOnes() {

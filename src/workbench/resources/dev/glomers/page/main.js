@@ -140,6 +140,13 @@ function openAddress() {
 
 // What the user does
 
+/** An action takes effect 1 ns after its time. That is too late to drop a message that is drawn in flight but has no latency. */
+function timeOfAct(what) {
+  const drawn = cluster.lines.map(line => line.message).filter(each => each && !each.lost && what === `lose ${each.src} ${each.dest}`);
+  const message = drawn.find(each => each.endAt >= view.index) ?? drawn.findLast(each => each.end < view.now);
+  return message ? clamp(message.end - 2, 0, view.now) : view.now;
+}
+
 function act(what) {
   if (!mayAct()) return write(ui.slip, "The time for faults and requests is over.");
   if (!isSimulated) return fromServer("do", { method: "POST", body: what }).catch(problem => write(ui.slip, problem.message));
@@ -148,10 +155,11 @@ function act(what) {
   const shownUntil = Math.min(view.run.events[view.index - 1]?.[1] ?? 0, ...requests.map(request => request.from - 1));
   const isPending = next.getAll("do").some(each => timeOf(each) >= shownUntil && each.endsWith(" " + what));
   if (isPending && !/^(ask|lose) /.test(what)) return;
-  next.append("do", `${exact(view.now)} ${what}`);
+  const time = timeOfAct(what);
+  next.append("do", `${exact(time)} ${what}`);
   // A later operation's number may be another's in the new run.
-  if (view.followed?.operation.time > view.now) next.delete("follow");
-  load(next, ui.slip, view.now + 1, exact(view.now + 1));
+  if (view.followed?.operation.time > time) next.delete("follow");
+  load(next, ui.slip, time + 1, exact(view.now + 1));
 }
 
 function slipIn(request) {
