@@ -264,6 +264,21 @@ class PageIT {
 
   @Test
   @Tag("long")
+  void pageNamesTheLaterActionsThatAnActionDiscards() {
+    tab.open("part=3c" + NO_FAULTS + "&do=2.5 cut n0&do=5 kill n1&at=3");
+    tab.node("n2").click();
+    tab.page.click("#pause");
+    tab.assertShows("#pause", "Resume");
+    assertThat(tab.page.locator(".notice").allTextContents())
+        .containsExactly("Note Discarded from this run: kill n1 at 5.000 s.");
+
+    tab.page.click("#kill");
+    tab.assertShows("#kill", "Start");
+    assertThat(tab.page.locator(".notice")).hasCount(0);
+  }
+
+  @Test
+  @Tag("long")
   void settingsDialogExplainsInvalidValuesAndAppliesValidOnes() {
     tab.open("part=3c" + NO_FAULTS + "&at=4");
     tab.page.click("#change");

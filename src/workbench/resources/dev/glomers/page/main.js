@@ -85,6 +85,8 @@ function show(run, address, at) {
   Object.entries(run.setting.properties).forEach(([name, value]) => address.set(name, value));
   const goal = at ?? (given.source === "recording" ? "failure" : "begin");
   run.address = address;
+  run.discarded = view.run?.address.getAll("do").filter(each => !address.has("do", each))
+    .map(each => `${each.replace(/\S+ /, "")} at ${seconds(timeOf(each))}`) ?? [];
   Object.assign(view, { run, goal, followed: null, chosen: view.chosen.filter(id => run.nodes.has(id)) });
   // A suggested run is meant to be watched, and its banner says what to look for.
   view.prefersDiagram = at === "failure" || (at === null && !isSuggestedRun(run));

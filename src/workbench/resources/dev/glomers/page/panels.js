@@ -148,7 +148,8 @@ function bannerRows(run) {
   const { task, summary, suggestion } = isSimulated ? guides.describe(part, program) : { task: guides.describe(part, program).task };
   const isSuggested = isSuggestedRun(run);
   return [
-    ["Note", view.notice], ["Task", task], ["Solution", summary],
+    ["Note", view.notice], ["Note", run.discarded.length > 0 && `Discarded from this run: ${some(run.discarded)}.`],
+    ["Task", task], ["Solution", summary],
     ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
     ["Try", suggestion && !isSuggested && !failure && suggestionLink(part, program, suggestion)],
     ["Failure", failure && make("b.bad", failure.sentence)],
