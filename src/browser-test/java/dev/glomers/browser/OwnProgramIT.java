@@ -109,6 +109,21 @@ class OwnProgramIT {
   }
 
   @Test
+  @Requires({Tool.GO, Tool.NODE})
+  void runThatEndsWithAnErrorHasNoVerdict() throws Exception {
+    assertThat(startGlomers("init", "go").waitFor()).isZero();
+    GoNodes.useStandInLibrary(project);
+    open(startGlomers("watch", "1", "--go", "./cmd/echo"));
+
+    Path source = project.resolve("cmd/echo/main.go");
+    Files.writeString(source, Files.readString(source).replace("// TODO", "for {}"));
+    tab.page.reload();
+
+    tab.assertShows("#failure");
+    tab.assertShows("#verdict", "no verdict");
+  }
+
+  @Test
   void controlsKeepOrNameABean() throws Exception {
     assertThat(startGlomers("init", "quarkus").waitFor()).isZero();
     open(startGlomers("watch", "1"));

@@ -172,7 +172,7 @@ function drawHeader(run) {
     options["--nemesis"] !== "none" && (isShrunk ? describeSelection(options["--faults"], "fault") : options["--nemesis"].replaceAll(",", ", ")), "seed " + seed,
     ...Object.entries(properties).map(pair => pair.join("="))].filter(Boolean).join(" · "));
   const unjudged = ["inconclusive", "no verdict"].includes(result?.verdict);
-  write(ui.verdict, !result ? "running …" : result.verdict + " ↓");
+  write(ui.verdict, result ? result.verdict + " ↓" : run.isWhole ? "no verdict" : "running …");
   ui.verdict.className = "badge " + (!result || unjudged ? "hint" : result.verdict === "valid" ? "ok" : "bad");
   fill(ui.banner, [run, result, run.failures[0]], () => bannerRows(run));
 }
