@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
@@ -275,6 +276,17 @@ class PageIT {
     tab.page.click("#kill");
     tab.assertShows("#kill", "Start");
     assertThat(tab.page.locator(".notice")).hasCount(0);
+  }
+
+  @Test
+  @Tag("long")
+  void timeInTheStoryOpensTheAnimationInPlaceOfTheDiagram() {
+    tab.open(FAILING_LOG);
+    tab.assertShows("#sequence svg");
+    Locator time = tab.page.locator("section:has(h2:text('The story')) .when").last();
+    time.click();
+    assertThat(tab.page.locator("#stage")).isInViewport();
+    tab.assertShows("#time", time.textContent());
   }
 
   @Test

@@ -201,7 +201,7 @@ function seek(time, mostEvents = Infinity) {
 /** Stops just after a step, with what nodes hold because of it. */
 function goTo({ time, at = Infinity }) {
   const { steps } = view.run;
-  Object.assign(view, { playing: false, goal: null });
+  Object.assign(view, { playing: false, goal: null, prefersDiagram: false });
   seek(time, steps[past(steps, at + 1)]?.at);
   if (ui.screen.getBoundingClientRect().bottom < innerHeight / 2) ui.screen.scrollIntoView();
 }
