@@ -291,6 +291,20 @@ class PageIT {
 
   @Test
   @Tag("long")
+  void listOfStoredRunsFitsAPhoneScreen() throws IOException {
+    Files.createDirectories(directory.resolve("txn-list-append/20260314T091502.318Z/node-logs"));
+    Path failed = Files.createDirectories(directory.resolve("broadcast/20260314T091000.000Z"));
+    Files.writeString(
+        failed.resolve("report.html"), "<title>3c-broadcast, seed 1: invalid</title>");
+    Files.createFile(failed.resolve("messages.svg"));
+    tab.page.setViewportSize(390, 844);
+    tab.page.navigate(readUrlFrom(startGlomers("serve", "--store=" + directory, "--port=0")));
+    tab.assertShows("table", "incomplete", "messages.svg");
+    assertThat(tab.clippedElements()).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
   void settingsDialogExplainsInvalidValuesAndAppliesValidOnes() {
     tab.open("part=3c" + NO_FAULTS + "&at=4");
     tab.page.click("#change");

@@ -51,6 +51,10 @@ final class StorePages {
       table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
       th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--rule); text-align: left;
         vertical-align: top; }
+      @media (max-width: 600px) {
+        tr { display: grid; grid-template-columns: 8.5em 1fr; }
+        tr > :nth-child(-n+2) { width: auto; border: 0; }
+      }
       .valid { color: var(--good); }
       .failed { color: var(--bad); }
       .undecided { color: var(--warn); }
