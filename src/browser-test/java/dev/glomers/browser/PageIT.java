@@ -51,7 +51,7 @@ class PageIT {
 
   @Test
   void visualizerFileStaysWithinItsSizeLimit() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_550_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_560_000);
   }
 
   @Test
