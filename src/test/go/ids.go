@@ -23,6 +23,24 @@ func idsFromProgram(n *Node) {
 	}
 }
 
+// idsFromProc is correct, because a real process can read its own statistics.
+func idsFromProc(n *Node) {
+	stat, _ := os.ReadFile("/proc/self/stat")
+	var count atomic.Int64
+	n.Handlers["generate"] = func(Body) Body {
+		return Body{"id": fmt.Sprint(string(stat), "-", count.Add(1))}
+	}
+}
+
+// raceAfterProc misses the same file, but its IDs repeat only through a race.
+func raceAfterProc(n *Node) {
+	_, _ = os.ReadFile("/proc/self/stat")
+	var s sequence
+	n.Handlers["generate"] = func(Body) Body {
+		return Body{"id": fmt.Sprint(n.ID, "-", s.loadThenStore())}
+	}
+}
+
 func constantID(n *Node) {
 	n.Handlers["generate"] = func(Body) Body { return Body{"id": 3} }
 }

@@ -50,6 +50,8 @@ var behaviors = map[string]func(*Node){
 
 	// Nodes on which the simulator must not give a verdict
 	"ids-from-tool":  idsFromProgram,
+	"proc-ids":       idsFromProc,
+	"proc-race":      raceAfterProc,
 	"optional-tool":  beforeEcho(startProgram),
 	"missing-state":  beforeEcho(func() { must(os.ReadFile("never-written.state")) }),
 	"spin-select":    beforeEcho(spinOnSelect),

@@ -41,6 +41,7 @@ var actions = map[string]func(operand string) error{
 	// The program finds the place of its log by itself.
 	"log-in-cwd":        func(string) error { return logIn(os.Getwd()) },
 	"log-in-temp":       func(string) error { return logIn(os.MkdirTemp("", "habit")) },
+	"log-as-temp":       func(string) error { return errorOf(os.CreateTemp("", "habit-*.log")) },
 	"log-in-cache":      logInCache,
 	"log-by-source":     func(string) error { return logIn(sourceDirectory(), nil) },
 	"log-by-executable": logByExecutable,
@@ -63,6 +64,8 @@ var actions = map[string]func(operand string) error{
 	"zone":       func(name string) error { return errorOf(time.LoadLocation(name)) },
 	"local-time": func(string) error { return require(time.Now().Local().Year() > 1970) },
 	"unix":       func(string) error { return require(runtime.GOARCH != "wasm") },
+	"unix-or-2":  exitWith2UnlessOnUnix,
+	"panic":      func(string) error { panic("planted") },
 	"piped":      requirePipe,
 	"run":        func(program string) error { return exec.Command(program).Run() },
 
@@ -70,7 +73,12 @@ var actions = map[string]func(operand string) error{
 	"id-from-pid":    func(string) error { return useIDPrefix(os.Getpid(), nil) },
 	"id-from-host":   func(string) error { return useIDPrefix(os.Hostname()) },
 	"id-from-file":   func(path string) error { return useIDPrefix(os.ReadFile(path)) },
+	"id-from-link":   func(path string) error { return useIDPrefix(os.Readlink(path)) },
 	"id-from-random": useRandomIDPrefix,
+	"id-from-lock":   func(path string) error { return useFreeSlot(path, createNew) },
+	"id-from-mkdir": func(path string) error {
+		return useFreeSlot(path, func(slot string) error { return os.Mkdir(slot, 0o755) })
+	},
 }
 
 func logTo(path string, flags int) error {
@@ -167,6 +175,23 @@ func spoilIDsIf(isSet bool) error {
 func requirePipe(string) error {
 	stdin, err := os.Stdin.Stat()
 	return require(err == nil && stdin.Mode()&fs.ModeNamedPipe != 0)
+}
+
+// exitWith2UnlessOnUnix gives up with the status that a panic has too.
+func exitWith2UnlessOnUnix(string) error {
+	if runtime.GOARCH == "wasm" {
+		os.Exit(2)
+	}
+	return nil
+}
+
+// useFreeSlot takes the first number whose path no other process of this machine has created.
+func useFreeSlot(prefix string, create func(path string) error) error {
+	for slot := 0; ; slot++ {
+		if err := create(fmt.Sprint(prefix, slot)); !errors.Is(err, fs.ErrExist) {
+			return useIDPrefix(slot, err)
+		}
+	}
 }
 
 func useRandomIDPrefix(string) error {

@@ -126,6 +126,28 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  void wrongDataOfANodeThatMissedItsProcessFileIsExplainedButGetsNoVerdict() throws IOException {
+    assertThat(outputWithStatus(2, simulate("proc-ids", IDS)))
+        .contains("no verdict", "both issued the ID", "because n0 could not read /proc/self/stat")
+        .doesNotContain("invalid");
+  }
+
+  @Test
+  @Tag("long")
+  void checkHasNoVerdictOnAFailureInDoubtWithoutANativeBuild() throws IOException {
+    assertThat(
+            outputWithStatus(2, glomers("check 2 --bin", GoNodes.moduleFile(), "--", "proc-ids")))
+        .contains("no verdict", "n0 could not read /proc/self/stat");
+  }
+
+  @Test
+  @Tag("long")
+  void crashThatNamesAMissingFeatureGetsNoVerdict() throws IOException {
+    assertThat(outputWithStatus(2, simulate("executable", ECHO)))
+        .contains("Executable not implemented", "n0 used a feature that WebAssembly lacks");
+  }
+
+  @Test
   void moduleThatGoDidNotBuildMayBlockOnStdin() throws IOException {
     Path module = Files.write(directory.resolve("copy.wasm"), TinyModules.program());
     assertThat(outputWithStatus(1, glomers("simulate " + ECHO + " --bin", module)))
@@ -140,7 +162,6 @@ class SimulateModuleTest extends ModuleFixture {
     "recursion, stack in main.recurse",
     "memory, main.hoardMemory",
     "large-nodes, Together they may use",
-    "executable, Executable not implemented",
     "huge-file, main.growFile",
     "blocking-stdin, blocking mode",
     "storm, message storm"

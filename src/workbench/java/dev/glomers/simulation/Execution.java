@@ -22,9 +22,11 @@ import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.simulation.world.World;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import dev.glomers.workload.evidence.FailedOperation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -238,10 +240,9 @@ final class Execution {
   /** Executes the run, and returns its result without the history and the plan. */
   Run runWithoutHistory() {
     try {
-      Run run = runAndCheck();
-      servers
-          .nodes()
-          .forEach(node -> node.requireFairRun(test.workload(), run.anomalies(), isProbe));
+      Run checked = runAndCheck();
+      servers.nodes().forEach(node -> node.requireFairRun(checked.anomalies(), isProbe));
+      Run run = findDoubt(checked).map(checked::withDoubt).orElse(checked);
       if (!run.valid()) {
         servers.requestThreadDumps();
       }
@@ -249,6 +250,15 @@ final class Execution {
     } finally {
       servers.close();
     }
+  }
+
+  private Optional<String> findDoubt(Run run) {
+    return run.anomalies().stream()
+        .filter(anomaly -> !anomaly.isWeakness())
+        .min(Comparator.comparing(AnomalyKinds::gravityOf))
+        .flatMap(
+            failure ->
+                servers.nodes().flatMap(node -> node.doubtAbout(failure).stream()).findFirst());
   }
 
   private Run runAndCheck() {

@@ -9,6 +9,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,9 @@ public record Run(
     Optional<History> history,
     Optional<Plan> plan,
     MaelstromVerdict maelstrom) {
+  /** Begins the skipped check that holds the {@link #doubt}. Sweep lines store these words. */
+  private static final String DOUBT = "whether the simulator has caused the failure: ";
+
   /** Returns the descriptions of the {@link #skippedChecks}. */
   public List<String> unchecked() {
     return skippedChecks.stream().map(SkippedCheck::description).toList();
@@ -97,6 +101,14 @@ public record Run(
    */
   public boolean inconclusive() {
     return valid() && skippedChecks.stream().anyMatch(SkippedCheck::leavesVerdictOpen);
+  }
+
+  /** Returns a clause that says why the simulator may have caused this run's failure, if it may. */
+  public Optional<String> doubt() {
+    return unchecked().stream()
+        .filter(check -> check.startsWith(DOUBT))
+        .map(check -> check.substring(DOUBT.length()))
+        .findFirst();
   }
 
   /**
@@ -167,24 +179,39 @@ public record Run(
    * Returns a copy without the history and the plan, which saves memory when many runs are kept.
    */
   public Run withoutHistory() {
-    return copyWith(anomalies, Optional.empty(), Optional.empty());
+    return copyWith(anomalies, skippedChecks, Optional.empty(), Optional.empty());
   }
 
   /** Returns a copy that has one more anomaly, at the front of its list. */
   public Run with(Anomaly anomaly) {
-    return copyWith(Stream.concat(Stream.of(anomaly), anomalies.stream()).toList(), history, plan);
+    return copyWith(
+        Stream.concat(Stream.of(anomaly), anomalies.stream()).toList(),
+        skippedChecks,
+        history,
+        plan);
   }
 
   /** Returns a copy without the anomalies that a predicate selects. */
   public Run without(Predicate<Anomaly> isRemoved) {
-    return copyWith(anomalies.stream().filter(isRemoved.negate()).toList(), history, plan);
+    return copyWith(
+        anomalies.stream().filter(isRemoved.negate()).toList(), skippedChecks, history, plan);
+  }
+
+  Run withDoubt(String doubt) {
+    List<SkippedCheck> skipped = new ArrayList<>(skippedChecks);
+    skipped.add(new SkippedCheck.Text(DOUBT + doubt));
+    return copyWith(anomalies, List.copyOf(skipped), history, plan);
   }
 
   Run withHistory(History history, Plan plan) {
-    return copyWith(anomalies, Optional.of(history), Optional.of(plan));
+    return copyWith(anomalies, skippedChecks, Optional.of(history), Optional.of(plan));
   }
 
-  private Run copyWith(List<Anomaly> anomalies, Optional<History> history, Optional<Plan> plan) {
+  private Run copyWith(
+      List<Anomaly> anomalies,
+      List<SkippedCheck> skippedChecks,
+      Optional<History> history,
+      Optional<Plan> plan) {
     return new Run(
         seed,
         anomalies,

@@ -50,6 +50,9 @@ public final class Sweep {
   /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
   private long failedCount;
 
+  /** Whether a run did not pass, and had no {@linkplain Run#doubt doubt}. */
+  private boolean hasCertainFailure;
+
   /** The run with the lowest seed that did not pass; null while every run has passed. */
   private @Nullable Run firstFailedRun;
 
@@ -114,6 +117,7 @@ public final class Sweep {
     }
     if (!passes(run)) {
       failedCount++;
+      hasCertainFailure |= run.doubt().isEmpty();
       firstFailedRun = withLowerSeed(firstFailedRun, run);
     }
     if (!run.valid()) {
@@ -189,9 +193,9 @@ public final class Sweep {
 
   /** Returns the verdict on the runs so far. */
   public Verdict verdict() {
-    if (failedCount > 0) {
+    if (hasCertainFailure) {
       return Verdict.FAILED;
-    } else if (hasRunWithoutVerdict) {
+    } else if (hasRunWithoutVerdict || failedCount > 0) {
       return Verdict.NO_VERDICT;
     }
     return inconclusiveCount > 0 ? Verdict.INCONCLUSIVE : Verdict.PASSED;
@@ -335,14 +339,14 @@ public final class Sweep {
   }
 
   private String label() {
+    if (verdict() == Verdict.NO_VERDICT) {
+      return "no verdict";
+    }
     if (invalidCount() > 0) {
       return withSeedCount("invalid", invalidCount());
     }
     if (failedCount > 0) {
       return withSeedCount("over the limit", failedCount);
-    }
-    if (hasRunWithoutVerdict) {
-      return "no verdict";
     }
     long validCount = runCount - inconclusiveCount;
     if (validCount > 0 && inconclusiveCount > 0) {

@@ -26,7 +26,7 @@ import java.util.Optional;
  *
  * @param capsRate whether to lower the request rate of each test to {@link #CAPPED_RATE}
  */
-public record FactoryNodes(NodeFactory factory, boolean capsRate, boolean mayDifferNatively)
+public record FactoryNodes(NodeFactory factory, boolean capsRate)
     implements NodesUnderTest.Simulated {
   /** A tenth of the official request rate of parts 2, 5 and 6. */
   private static final double CAPPED_RATE = 100;
@@ -34,15 +34,6 @@ public record FactoryNodes(NodeFactory factory, boolean capsRate, boolean mayDif
   /** Creates nodes whose request rate only the quick suite caps. */
   public FactoryNodes(NodeFactory factory) {
     this(factory, Suite.choose(true, false));
-  }
-
-  public FactoryNodes(NodeFactory factory, boolean capsRate) {
-    this(factory, capsRate, /* mayDifferNatively= */ false);
-  }
-
-  /** Returns the same nodes as a module of Rust would be. */
-  FactoryNodes asRust() {
-    return new FactoryNodes(factory, capsRate, /* mayDifferNatively= */ true);
   }
 
   @Override

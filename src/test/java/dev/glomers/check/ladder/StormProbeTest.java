@@ -254,12 +254,12 @@ class StormProbeTest {
   void stormOfRustNeedsNoNativeRun() {
     UserProgram program = new UserProgram(Path.of("node"), UserProgram.Kind.CARGO, null, List.of());
     TestSpec spec = TestSpec.of("3b").program(program).build();
-    FactoryNodes nodes = new FactoryNodes(node -> new Flooder(node.bus(), 1, () -> {})).asRust();
+    FactoryNodes nodes = new FactoryNodes(node -> new Flooder(node.bus(), 1, () -> {}));
 
     try (TrialRunner runner = new TrialRunner(spec, Parts.find().get("3b"), nodes)) {
       Trial.Outcome storm = runner.findEarlyStorm().orElseThrow();
 
-      assertThat(PlatformDoubt.about(storm, runner)).isEqualTo(PlatformDoubt.NONE);
+      assertThat(PlatformDoubt.about(storm, runner)).isEmpty();
     }
   }
 

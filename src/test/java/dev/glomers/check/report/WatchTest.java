@@ -8,7 +8,6 @@ import dev.glomers.check.ladder.FactoryNodes;
 import dev.glomers.check.ladder.Finding;
 import dev.glomers.check.ladder.FindingFiles;
 import dev.glomers.check.ladder.PartResult;
-import dev.glomers.check.ladder.PlatformDoubt;
 import dev.glomers.check.selection.CheckOutcome;
 import dev.glomers.check.selection.CheckResult;
 import dev.glomers.check.selection.PartStatus;
@@ -99,7 +98,7 @@ class WatchTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    PartResult failed = new PartResult.Failed(verbose, List.of(), Figures.NONE, PlatformDoubt.NONE);
+    PartResult failed = new PartResult.Failed(verbose, List.of(), Figures.NONE, Optional.empty());
 
     assertThat(String.join("\n", screenOf(resultOf(failed), 30)))
         .contains("read_ok")

@@ -263,10 +263,10 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
       throw new CannotSimulateException("a message storm");
     }
     String text = withFilesRead(nodes.text, new HashSet<>());
-    PlatformDoubt doubt = nodes.isSimulated ? doubtAbout(text) : PlatformDoubt.NONE;
+    Optional<PlatformDoubt> doubt = nodes.isSimulated ? doubtAbout(text) : Optional.empty();
     boolean crashes =
         (!nodes.isSimulated && text.contains("CRASH")) || text.contains("dies:" + number.charAt(0));
-    boolean fails = text.contains("BUG") || crashes || doubt != PlatformDoubt.NONE;
+    boolean fails = text.contains("BUG") || crashes || doubt.isPresent();
     if (text.contains("solves:" + number + " ") && !fails) {
       passes.add(number + " " + spec.program().name());
       return new PartResult.Passed(
@@ -308,11 +308,10 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     return whole.toString();
   }
 
-  private static PlatformDoubt doubtAbout(String text) {
-    if (text.contains("USIZE")) {
-      return PlatformDoubt.REFUTABLE;
-    }
-    return text.contains("RARE") ? PlatformDoubt.LASTING : PlatformDoubt.NONE;
+  private static Optional<PlatformDoubt> doubtAbout(String text) {
+    return text.contains("USIZE") || text.contains("RARE")
+        ? Optional.of(new PlatformDoubt("usize has 32 bits", text.contains("USIZE")))
+        : Optional.empty();
   }
 
   @Override

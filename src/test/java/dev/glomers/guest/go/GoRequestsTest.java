@@ -207,6 +207,7 @@ class GoRequestsTest {
     try (Engine large = module.startEngine(NodeJs.find(), List.of());
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThat(refusalOf(large, "listen")).isEmpty();
+      assertThat(perform(large, "listen").sharingDoubt()).startsWith("listened on a port");
       assertThat(refusalOf(large, "connect 127.0.0.1:" + server.getLocalPort()))
           .isEqualTo("use the network");
       assertThat(refusalOf(large, "interfaces")).isEqualTo("list the network interfaces");

@@ -20,7 +20,6 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
-import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import dev.glomers.workload.evidence.SourceLine;
 import java.io.IOException;
@@ -155,10 +154,12 @@ class CargoProjectTest {
   }
 
   @Test
-  void panicOfAnotherThreadGetsNoVerdict() {
-    assertThatThrownBy(() -> run(IDS, "thread-panic"))
-        .isInstanceOf(CannotSimulateException.class)
-        .hasMessageContainingAll("a thread or task of n", "main.rs:", "planted");
+  void panicOfAnotherThreadIsInDoubt() {
+    Run run = run(IDS, "thread-panic");
+    assertThat(run.doubt().orElseThrow()).contains("panicked in a thread or task");
+    assertThat(run.gravestAnomaly().evidence())
+        .isInstanceOfSatisfying(
+            ProtocolViolation.Exited.class, exit -> assertThat(exit.sourceLines()).isNotEmpty());
   }
 
   @Test
@@ -190,9 +191,8 @@ class CargoProjectTest {
     OfficialTest echo = Tests.of("echo", 1, 10, 1, 0);
 
     assertThat(run(tokio, echo, "none", new Transcript()).anomalies()).isEmpty();
-    assertThatThrownBy(() -> run(tokio, echo, "task-panic", new Transcript()))
-        .isInstanceOf(CannotSimulateException.class)
-        .hasMessageContaining("a thread or task of n0 panicked at main.rs:");
+    assertThat(run(tokio, echo, "task-panic", new Transcript()).doubt().orElseThrow())
+        .startsWith("n0 panicked in a thread or task");
   }
 
   private static void copyWithoutLockFile(Path project, Path copy) throws IOException {

@@ -62,9 +62,10 @@ public sealed interface PartResult {
    * The nodes have broken a rule of the challenge, or have exceeded one of its limits.
    *
    * @param handlerFailures a sentence for each distinct failure of a bean's handler
-   * @param doubt whether the failure counts only if a native build fails too
+   * @param doubt is present if the failure counts only if a native build fails too
    */
-  record Failed(Finding failure, List<String> handlerFailures, Figures figures, PlatformDoubt doubt)
+  record Failed(
+      Finding failure, List<String> handlerFailures, Figures figures, Optional<PlatformDoubt> doubt)
       implements PartResult {
     @Override
     public Verdict verdict() {

@@ -1,38 +1,36 @@
 package dev.glomers.check.ladder;
 
 import dev.glomers.check.ladder.Trial.Outcome;
+import dev.glomers.guest.rust.RustModule;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.search.Recurrence;
 import dev.glomers.simulation.world.CannotSimulateException;
+import java.util.Optional;
 
 /**
- * Says whether WebAssembly may have caused a failure, and how much a pass of the native build would
- * then prove. A failure in doubt blocks its part only if the native build fails too.
+ * A reason why the simulator may have caused a failure. Such a failure blocks its part only if the
+ * native build fails too.
  *
- * <p>Nearly every simulated anomaly of Rust is in doubt, because its {@code usize} has only 32 bits
- * in WebAssembly. No symptom rules that cause out: random values collide in rare seeds, and a
- * backoff overflows only in a long partition. Go's integers have 64 bits in WebAssembly too.
+ * <p>A failure is in doubt if its run has {@linkplain Run#doubt recorded a reason}. A failure of
+ * Rust always is, because its {@code usize} has only 32 bits in WebAssembly. No symptom rules that
+ * cause out: random values collide in rare seeds, and a backoff overflows only in a long partition.
+ *
+ * @param cause a clause that follows "because"
+ * @param isRefutable whether the failure occurs in every calm run, so that a native pass refutes
+ *     it. A few native runs may miss a bug that needs a fault or luck, so any other remains a
+ *     weakness.
  */
-public enum PlatformDoubt {
-  /** The failure counts as it is. */
-  NONE,
-
-  /** The failure occurs in every calm run, so a pass of the native build refutes it. */
-  REFUTABLE,
-
-  /**
-   * The failure needs a fault or luck, so a few native runs may miss it even if it is a real bug.
-   * It remains a weakness if the native build passes.
-   */
-  LASTING;
-
-  static PlatformDoubt about(Outcome failure, TrialRunner runner) {
-    boolean wouldFloodMachine = StormProbe.endedInStorm(failure.run());
-    // A native run would measure the machine as much as the node, so it cannot refute a figure.
-    if (!runner.nodes().mayDifferNatively() || failure.isOnlyOverLimit() || wouldFloodMachine) {
-      return NONE;
+public record PlatformDoubt(String cause, boolean isRefutable) {
+  static Optional<PlatformDoubt> about(Outcome failure, TrialRunner runner) {
+    // A native run would measure the machine as much as the node, and a storm would flood it.
+    if (failure.isOnlyOverLimit() || StormProbe.endedInStorm(failure.run())) {
+      return Optional.empty();
     }
-    return recursInCalmRuns(failure, runner) ? REFUTABLE : LASTING;
+    Optional<String> ofLanguage =
+        runner.simulatesRust() ? Optional.of(RustModule.DIFFERENCES) : Optional.empty();
+    Optional<String> cause = failure.run().doubt().or(() -> ofLanguage);
+    return cause.map(known -> new PlatformDoubt(known, recursInCalmRuns(failure, runner)));
   }
 
   private static boolean recursInCalmRuns(Outcome failure, TrialRunner runner) {

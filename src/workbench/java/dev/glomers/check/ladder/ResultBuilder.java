@@ -139,7 +139,8 @@ final class ResultBuilder {
     return weak.trial().description()
         + (weak.hasFailed()
             ? ", which is harder than the official test, fails"
-            : " shows a weakness");
+            : " shows a weakness")
+        + weak.run().doubt().map(". The simulator may be the cause, because "::concat).orElse("");
   }
 
   /** Notes what limits the meaning of the official tests, once all of them have passed. */

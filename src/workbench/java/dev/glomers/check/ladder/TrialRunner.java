@@ -22,6 +22,7 @@ import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
@@ -121,6 +122,12 @@ final class TrialRunner implements AutoCloseable {
 
   boolean runsBeans() {
     return spec.program() == null;
+  }
+
+  boolean simulatesRust() {
+    return isSimulated()
+        && spec.program() != null
+        && spec.program().kind() == UserProgram.Kind.CARGO;
   }
 
   /** Returns the simulation of a test. The nodes must be simulated. */

@@ -7,7 +7,6 @@ import dev.glomers.check.ladder.PartResult.Untested;
 import dev.glomers.check.ladder.PartTester;
 import dev.glomers.check.ladder.PlatformDoubt;
 import dev.glomers.check.selection.PartStatus.Origin;
-import dev.glomers.guest.rust.RustModule;
 import dev.glomers.injection.resolution.InjectionException;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
@@ -106,8 +105,13 @@ final class BuildPipeline implements AutoCloseable {
     }
     Attempt<ResultOfBuild> real = () -> judge.judge(builds.forProcesses(program.get()));
     ResultOfBuild tested = preferSimulator(program.get(), simulated, real);
-    if (tested.result() instanceof Failed failed && failed.doubt() != PlatformDoubt.NONE) {
-      return confirmNatively(part, failed, real).orElse(tested);
+    if (tested.result() instanceof Failed failed && failed.doubt().isPresent()) {
+      PlatformDoubt doubt = failed.doubt().get();
+      UserError.throwUnless(
+          program.get().isSource(),
+          "the simulator may have caused the failure (%s), because %s"
+              .formatted(failed.failure().headline(), doubt.cause()));
+      return confirmNatively(part, failed.failure(), doubt, real).orElse(tested);
     }
     return tested;
   }
@@ -136,14 +140,14 @@ final class BuildPipeline implements AutoCloseable {
   }
 
   /**
-   * Lets real processes decide a failure that WebAssembly may have caused.
+   * Lets real processes decide a failure that the simulator may have caused.
    *
    * @return their result, or empty if they fail in the same way, which the simulator explains
    *     better
    */
   private Optional<ResultOfBuild> confirmNatively(
-      Part part, Failed simulated, Attempt<ResultOfBuild> real) throws IOException {
-    Finding failure = simulated.failure();
+      Part part, Finding failure, PlatformDoubt doubt, Attempt<ResultOfBuild> real)
+      throws IOException {
     listener.provisional(part, failure);
     lookahead.cancel();
     ResultOfBuild confirmation = real.run();
@@ -152,12 +156,11 @@ final class BuildPipeline implements AutoCloseable {
           ? Optional.empty()
           : Optional.of(confirmation);
     }
-    if (simulated.doubt() == PlatformDoubt.LASTING
-        && confirmation.result() instanceof Passed pass) {
+    if (!doubt.isRefutable() && confirmation.result() instanceof Passed pass) {
       String summary =
           ("in the simulator %s. That is either a bug that the native runs have missed, such as a"
-                  + " race, or an effect of WebAssembly, where usize has only 32 bits")
-              .formatted(failure.summary());
+                  + " race, or an effect of the simulator, because %s")
+              .formatted(failure.summary(), doubt.cause());
       return Optional.of(
           new ResultOfBuild(
               pass.withWeakness(failure.withSummary(summary)),
@@ -165,8 +168,8 @@ final class BuildPipeline implements AutoCloseable {
               confirmation.inputs()));
     }
     listener.notice(
-        "using real processes for %s, because the native build does not have the simulated anomaly (%s). %s"
-            .formatted(part, failure.headline(), RustModule.DIFFERENCES));
+        "using real processes for %s, because the native build does not have the simulated anomaly (%s). The simulator may have caused it, because %s."
+            .formatted(part, failure.headline(), doubt.cause()));
     return Optional.of(confirmation);
   }
 

@@ -37,8 +37,8 @@ public record GoModule(GoSourceTree sources, LanguageLimits limits) implements W
       "stops all its goroutines in WebAssembly. Build it with Go 1.21 or later, and not with TinyGo";
 
   private static final String PROCESS_ID_PROBLEM =
-      "os.Getpid returns 3 on every node after a plain go build. To get a verdict, use --go instead"
-          + " of --bin, or build with -gcflags=syscall=-l and without -ldflags=-s.";
+      "gets 3 from os.Getpid, as every node does after a plain go build. Use --go instead of --bin,"
+          + " or build with -gcflags=syscall=-l and without -ldflags=-s";
 
   /** Returns whether a module contains the runtime of Go or of TinyGo. */
   public static boolean isGo(WasmBinary module) {
@@ -60,9 +60,7 @@ public record GoModule(GoSourceTree sources, LanguageLimits limits) implements W
             edits.preemptionObstacle(),
             Optional.of(BLOCKING_READ_PROBLEM),
             /* minSleepNanos= */ 1_000_000,
-            /* duplicateIdExcuse= */ edits.mayHaveFixedProcessId()
-                ? Optional.of(PROCESS_ID_PROBLEM)
-                : Optional.empty(),
+            /* doubt= */ edits.mayHaveFixedProcessId() ? PROCESS_ID_PROBLEM : "",
             edits.observationObstacle());
     return new GoModule(sources, limits);
   }

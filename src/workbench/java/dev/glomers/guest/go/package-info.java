@@ -26,7 +26,7 @@
  * GoPreemption   adapter.mjs      the script sets preemption_threshold and preemption_random
  *                                 before each step, and reads preemption_count after it
  * GoInterleaving adapter.mjs      the same, with interleaving_threshold
- * GoRefusals     adapter.mjs      reported calls -1 to -7, such as a use of the network
+ * GoRefusals     adapter.mjs      reported calls -1 to -9, such as a use of the network
  * GoObservation  go-observer.mjs  the script sets is_observed, and reads stack_pointer and
  *                                 running_goroutine; reported calls -101 to -109, such as a select
  * </pre>

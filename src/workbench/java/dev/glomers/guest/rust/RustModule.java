@@ -24,10 +24,8 @@ public record RustModule(RustSymbols symbols, LanguageLimits limits) implements 
           "/dev/glomers/guest/rust/rust-causes.mjs",
           "/dev/glomers/guest/rust/rust-observer.mjs");
 
-  /** Tells a user how a correct program can fail only as a module. */
-  public static final String DIFFERENCES =
-      "In WebAssembly, usize has 32 bits, functions such as env::temp_dir panic, and a node sees"
-          + " none of this machine's files.";
+  /** A clause that says how a correct program can fail only as a module. */
+  public static final String DIFFERENCES = "usize has 32 bits in WebAssembly";
 
   private static final Pattern OUT_OF_MEMORY =
       Pattern.compile(
@@ -64,7 +62,7 @@ public record RustModule(RustSymbols symbols, LanguageLimits limits) implements 
             : Optional.of("the module was not built for threads; --cargo builds one that is"),
         /* blockingReadProblem= */ Optional.empty(),
         /* minSleepNanos= */ 0,
-        /* duplicateIdExcuse= */ Optional.empty(),
+        /* doubt= */ "",
         /* sourceLineObstacle= */ hasLines
             ? Optional.empty()
             : Optional.of("the module has no debug information; --cargo builds one that has"));

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * @param blockingReadProblem a predicate that says what a blocking read of stdin does wrong, and
  *     how to avoid it; empty if such a read is harmless
  * @param minSleepNanos the shortest time for which the runtime's timers sleep on Linux
- * @param duplicateIdExcuse sentences that say why this module may issue an ID twice although its
- *     source is correct, and how to avoid that; empty if there is no such reason
+ * @param doubt a predicate that says why any node of this module may fail although its source is
+ *     correct, or ""
  * @param sourceLineObstacle a clause that says why explanations cite no lines, if they do not
  */
 public record LanguageLimits(
@@ -26,5 +26,5 @@ public record LanguageLimits(
     Optional<String> preemptionObstacle,
     Optional<String> blockingReadProblem,
     long minSleepNanos,
-    Optional<String> duplicateIdExcuse,
+    String doubt,
     Optional<String> sourceLineObstacle) {}

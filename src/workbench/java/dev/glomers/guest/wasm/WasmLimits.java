@@ -9,9 +9,7 @@ import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.evidence.SourceLine;
 import dev.glomers.workload.evidence.StderrExcerpt;
-import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,12 +80,6 @@ final class WasmLimits {
           "%s ran out of memory%s. A simulated node may use %d MiB"
               .formatted(node, place.startsWith(" in ") ? place : "", WasmModule.MAX_MEMORY_MIB));
     }
-    if (language.missingFeature().matcher(excerpt.headline()).find()) {
-      throw limit(
-          ("%s exited with \"%s\". A simulated node has no network, and none of this"
-                  + " machine's files and programs. It has threads only if it was built for them")
-              .formatted(node, excerpt.headline()));
-    }
     // A trap that follows a panic is an abort, which would end a native process too.
     if (step.outcome() == Step.Outcome.TRAPPED && !excerpt.isError()) {
       // A stack in linear memory has no guard page, so it overflows beyond the end of the memory.
@@ -99,19 +91,15 @@ final class WasmLimits {
     }
   }
 
-  /** Throws if a panic has aborted a guest, where it would natively end only a thread or a task. */
-  static void checkPanic(
-      String node, Step.Result step, StderrExcerpt excerpt, Observations observations) {
-    if (step.outcome() == Step.Outcome.TRAPPED && observations.wouldSurvivePanic()) {
-      List<SourceLine> lines = observations.linesOfExit();
-      throw limit(
-          ("a thread or task of %s panicked%s: \"%s\". A native process would carry on without it,"
-                  + " but in WebAssembly a panic ends the whole node")
-              .formatted(
-                  node,
-                  lines.isEmpty() ? "" : " at " + SourceLine.describe(lines),
-                  excerpt.headline()));
+  /** Returns why a guest may have ended only because it is simulated, or else "". */
+  static String doubtAboutExit(
+      Step.Result step, StderrExcerpt excerpt, LanguageLimits language, Observations observations) {
+    if (language.missingFeature().matcher(excerpt.headline()).find()) {
+      return "used a feature that WebAssembly lacks";
     }
+    return step.outcome() == Step.Outcome.TRAPPED && observations.wouldSurvivePanic()
+        ? "panicked in a thread or task, without which a native process would carry on"
+        : "";
   }
 
   /**
@@ -124,43 +112,6 @@ final class WasmLimits {
     if (!refusal.isEmpty()) {
       throw limit(
           node + " tried to " + Quotes.abbreviate(refusal) + ", which a simulated node cannot do");
-    }
-  }
-
-  /**
-   * Throws if a node has crashed or has failed operations while it had a doubt. The failure may
-   * then be a flaw of the simulator, which only imitates the machine. A doubt excuses no wrong
-   * data.
-   *
-   * @param doubt the node's {@linkplain Step.Result#doubt doubt}
-   */
-  static void checkDoubt(String node, String doubt, List<Anomaly> anomalies) {
-    Optional<Anomaly> gravest =
-        anomalies.stream()
-            .filter(anomaly -> !anomaly.isWeakness())
-            .min(Comparator.comparing(AnomalyKinds::gravityOf));
-    if (!doubt.isEmpty()
-        && gravest.isPresent()
-        && !AnomalyKinds.gravityOf(gravest.get()).isAboutData()) {
-      throw limit(
-          "the run failed (%s), but the simulator may be the cause, because %s %s"
-              .formatted(gravest.get().evidence().summary(), node, Quotes.abbreviate(doubt)));
-    }
-  }
-
-  /**
-   * Throws if IDs may have collided only because the node is a module. The engine cannot report
-   * such a reason as a refusal, because the module asks the host for nothing.
-   */
-  static void checkDuplicateIds(String workload, List<Anomaly> anomalies, LanguageLimits language) {
-    // Other workloads have a kind of the same name.
-    if (language.duplicateIdExcuse().isPresent()
-        && anomalies.stream()
-            .flatMap(anomaly -> AnomalyKinds.find(workload, anomaly.kind()).stream())
-            .anyMatch(UniqueIdsChecker.DUPLICATE::equals)) {
-      throw new CannotSimulateException(
-          "the nodes issued an ID twice, but that may be because "
-              + language.duplicateIdExcuse().get());
     }
   }
 
@@ -207,7 +158,7 @@ final class WasmLimits {
     return limit(String.valueOf(failure.getMessage()));
   }
 
-  private static CannotSimulateException limit(String reason) {
+  static CannotSimulateException limit(String reason) {
     return new CannotSimulateException(
         reason + ".",
         "This is no verdict on the node: test its native executable with glomers test.");

@@ -2,6 +2,7 @@ package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.LineSplitter;
 import dev.glomers.guest.ProgramNode;
+import dev.glomers.guest.Quotes;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.engine.Step;
 import dev.glomers.history.Anomaly;
@@ -10,6 +11,7 @@ import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.world.World;
 import dev.glomers.support.text.EscapeSequences;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import dev.glomers.workload.evidence.SourceLine;
 import dev.glomers.workload.evidence.StderrExcerpt;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * A node that runs as a WebAssembly guest on the virtual clock. Each incarnation is a new guest.
@@ -43,8 +46,13 @@ final class WasmNode extends ProgramNode {
   /** The {@linkplain Step.Result#refusal refusal} that the latest step has reported. */
   private String refusal = "";
 
-  /** The {@linkplain Step.Result#doubt doubt} that the latest step has reported. */
+  /** The {@linkplain Step.Result#doubt doubts} that the latest step has reported. */
   private String doubt = "";
+
+  private String sharingDoubt = "";
+
+  /** The {@linkplain WasmLimits#doubtAboutExit doubt about the node's exit}, which ends the run. */
+  private String exitDoubt = "";
 
   /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
   private Incarnation guest;
@@ -118,6 +126,7 @@ final class WasmNode extends ProgramNode {
     WasmLimits.checkStep(id(), result, language);
     refusal = result.refusal();
     doubt = result.doubt();
+    sharingDoubt = result.sharingDoubt();
     guest.isInstantiated = !result.hasEnded();
     guest.observations.addReport(result.observations());
     if (request.stdin().length == 0 && result.stdout().length == 0) {
@@ -132,8 +141,8 @@ final class WasmNode extends ProgramNode {
     if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
       StderrExcerpt excerpt = guest.stderrBuffer.explainExit();
+      exitDoubt = WasmLimits.doubtAboutExit(result, excerpt, language.limits(), guest.observations);
       WasmLimits.checkExit(id(), result, excerpt, language.limits());
-      WasmLimits.checkPanic(id(), result, excerpt, guest.observations);
     }
     if (world.recordsOrigins() && result.preemptionCount() > 0) {
       TimeSlice.findPreemptions(nowNanos(), id(), guest.observations.timeSlices())
@@ -206,10 +215,23 @@ final class WasmNode extends ProgramNode {
   }
 
   @Override
-  public void requireFairRun(String workload, List<Anomaly> anomalies, boolean isProbe) {
+  public Optional<String> doubtAbout(Anomaly failure) {
+    // A call that fails alike on all nodes, such as the creation of a log, explains no wrong data.
+    String ofFailedCall = AnomalyKinds.gravityOf(failure).isAboutData() ? "" : doubt;
+    return Stream.of(exitDoubt, ofFailedCall, sharingDoubt, language.limits().doubt())
+        .filter(reason -> !reason.isEmpty())
+        .findFirst()
+        .map(reason -> id() + " " + Quotes.abbreviate(reason));
+  }
+
+  @Override
+  public void requireFairRun(List<Anomaly> anomalies, boolean isProbe) {
     WasmLimits.checkRefusal(id(), refusal);
-    WasmLimits.checkDoubt(id(), isProbe && ready ? "" : doubt, anomalies);
-    WasmLimits.checkDuplicateIds(workload, anomalies, language.limits());
+    // A probe has no failure that a native build could confirm, so that build has to repeat it.
+    Optional<String> reason = anomalies.stream().findFirst().flatMap(this::doubtAbout);
+    if (isProbe && (!ready || !exitDoubt.isEmpty()) && reason.isPresent()) {
+      throw WasmLimits.limit(reason.get());
+    }
     cluster
         .throttle()
         .messageOfFinishedLoop(nowNanos())

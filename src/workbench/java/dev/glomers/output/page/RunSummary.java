@@ -32,7 +32,7 @@ record RunSummary(Part part, boolean official, Figures goal, boolean hasVerdict,
   }
 
   String verdict() {
-    if (!hasVerdict) {
+    if (!hasVerdict || run.doubt().isPresent()) {
       return "no verdict";
     }
     if (!run.valid()) {

@@ -110,8 +110,7 @@ public final class SweepReport {
   /** Returns the sweeps that failed, except those that only repeat an earlier failure. */
   public List<Sweep> sweepsToExplain() {
     return sweeps.stream()
-        .filter(
-            sweep -> sweep.verdict() == Verdict.FAILED && !sweep.repeatsFailureOfEarlier(sweeps))
+        .filter(sweep -> sweep.failedCount() > 0 && !sweep.repeatsFailureOfEarlier(sweeps))
         .toList();
   }
 

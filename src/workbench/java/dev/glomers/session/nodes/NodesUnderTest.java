@@ -43,11 +43,6 @@ public interface NodesUnderTest extends AutoCloseable {
     return false;
   }
 
-  /** Returns whether a native build may compute other values than these nodes do. */
-  default boolean mayDifferNatively() {
-    return false;
-  }
-
   /** Selects the names of the environment variables that the nodes may ask for. */
   default Predicate<String> relevantVariables() {
     return name -> true;

@@ -141,12 +141,6 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
     return program.isSource();
   }
 
-  /** The {@code usize} of Rust has only 32 bits in WebAssembly. */
-  @Override
-  public boolean mayDifferNatively() {
-    return program.kind() == UserProgram.Kind.CARGO;
-  }
-
   @Override
   public boolean canBePreempted() {
     return module.preemptionObstacle().isEmpty();

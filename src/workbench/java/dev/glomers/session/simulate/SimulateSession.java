@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -316,24 +317,22 @@ public final class SimulateSession {
 
   private void warnIfWebAssemblyMayBeTheCause(SimulatedTest test) {
     UserProgram program = spec.program();
-    if (program == null
-        || program.kind() != UserProgram.Kind.CARGO
-        || stopCondition.wasInterrupted()
-        || !test.alwaysFails()) {
+    Optional<String> doubt = test.sweep().representativeRun().doubt();
+    boolean isRust = program != null && program.kind() == UserProgram.Kind.CARGO;
+    if (doubt.isEmpty() && (!isRust || stopCondition.wasInterrupted() || !test.alwaysFails())) {
       return;
     }
-    console()
-        .printParagraph(
-            "This failure needs no fault and recurs in other seeds, so it may come from"
-                + " WebAssembly. "
-                + RustModule.DIFFERENCES);
+    String cause = doubt.orElse(RustModule.DIFFERENCES);
+    console().printParagraph("The simulator may have caused this failure, because " + cause + ".");
     TestSpec natively =
         TestSpec.of(test.sweep().testCase().part().name())
             .properties(test.sweep().testCase().spec().properties())
             .program(program)
             .runner(TestSpec.Runner.PROCESSES)
             .build();
-    console().printCommand("to decide:", ReplayCommand.format(natively));
+    if (nodes.canBeBuiltNatively()) {
+      console().printCommand("to decide:", ReplayCommand.format(natively));
+    }
   }
 
   /**

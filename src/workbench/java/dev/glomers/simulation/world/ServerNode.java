@@ -106,6 +106,11 @@ public abstract class ServerNode {
   /** Called when the clients have completed their last operations. */
   public void onOperationsEnded() {}
 
+  /** Returns a clause that says why the simulator may have caused a failure. */
+  public Optional<String> doubtAbout(Anomaly failure) {
+    return Optional.empty();
+  }
+
   /**
    * Called at the end of every run.
    *
@@ -113,7 +118,7 @@ public abstract class ServerNode {
    * @throws CannotSimulateException if a limit of this node's platform may have caused the
    *     anomalies, or may have hidden others
    */
-  public void requireFairRun(String workload, List<Anomaly> anomalies, boolean isProbe) {}
+  public void requireFairRun(List<Anomaly> anomalies, boolean isProbe) {}
 
   /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
   public boolean isReady() {

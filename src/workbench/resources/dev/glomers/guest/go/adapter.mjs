@@ -36,8 +36,10 @@ const MAX_PROCESS_ID = 1 << 22;
 /** The descriptor with which GoRefusals.java reports the lookup of an environment variable. */
 const GETENV_DESCRIPTOR = -1;
 
-/** The descriptor with which GoRefusals.java reports that the guest loads a time zone. */
+/** The descriptors with which GoRefusals.java reports a time zone, a port and a panic. */
 const TIME_ZONE_DESCRIPTOR = -5;
+const PORT_DESCRIPTOR = -8;
+const PANIC_DESCRIPTOR = -9;
 
 /** The other requests that GoRefusals.java reports, by descriptor. */
 const REFUSED_REQUESTS = new Map([
@@ -118,6 +120,10 @@ function recordRefusal({ memory, refusals }, descriptor, stackPointer) {
     refusals.add(request);
   } else if (descriptor === TIME_ZONE_DESCRIPTOR) {
     refusals.doubts.add("time zone", "could not load a time zone");
+  } else if (descriptor === PORT_DESCRIPTOR) {
+    refusals.doubts.aboutSharing.set("port", "listened on a port, which real nodes compete for");
+  } else if (descriptor === PANIC_DESCRIPTOR) {
+    refusals.doubts.isExitOwnFault = true;
   } else if (descriptor === GETENV_DESCRIPTOR) {
     // The only argument is the name, a string.
     const address = argumentWord(memory, stackPointer, 0);

@@ -9,9 +9,9 @@ import java.util.Optional;
  * without any edit, but each edit that cannot be applied has a price:
  *
  * <ul>
- *   <li>Without {@link GoSystemCalls}, a node that uses {@code signal.Notify}, or IDs from {@code
- *       os.Getpid}, gets no verdict. {@code runtime.NumCPU} returns 1, which can fail a node that
- *       is correct on a larger machine.
+ *   <li>Without {@link GoSystemCalls}, a node that uses {@code signal.Notify} gets no verdict, and
+ *       {@code os.Getpid} puts each failure in doubt. {@code runtime.NumCPU} returns 1, which can
+ *       fail a node that is correct on a larger machine.
  *   <li>Without {@link GoRefusals}, a refused program, connection, time zone or variable is noticed
  *       only if the node exits with Go's error. Otherwise the run's verdict counts.
  *   <li>Without {@link GoPreemption}, which also applies {@link GoInterleaving}, the faults {@code

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /**
  * Makes a Go module report the requests that Go's standard library refuses without a call to the
  * host. WASI has no way to start a program, for example, so {@code os/exec} fails by itself. The
- * engine has to know of such a request, because the run then has no verdict.
+ * engine has to know of such a request, because the run then has no verdict. The module also
+ * reports the calls that decide whether a failure is in doubt.
  */
 final class GoRefusals {
   /** The kinds of request, with their functions. {@code adapter.mjs} has the same descriptors. */
@@ -18,7 +19,9 @@ final class GoRefusals {
     NETWORK_INTERFACES(-4, "net\\.Interface(s|Addrs|ByIndex|ByName)"),
     TIME_ZONE(-5, "time\\.loadLocation"),
     SYSTEM_CALL(-6, "syscall\\.((Raw)?Syscall6?|Socket|Pipe|Dup2?|(C|Fc|Lc)hown|Getrlimit)"),
-    WHOLE_ENVIRONMENT(-7, "syscall\\.Environ");
+    WHOLE_ENVIRONMENT(-7, "syscall\\.Environ"),
+    PORT(-8, "net\\.(__ListenConfig_\\.)?Listen\\w*"),
+    PANIC(-9, "runtime\\.startpanic_m");
 
     private final int descriptor;
     private final Pattern functions;

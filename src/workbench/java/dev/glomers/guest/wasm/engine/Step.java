@@ -101,6 +101,7 @@ public final class Step {
    *     a native process would be granted, such as "start a program"; empty if there is none
    * @param doubt the first reason why the node might crash or fail operations only because it is
    *     simulated, such as "could not create /tmp/logs/n0.log"; empty if there is none
+   * @param sharingDoubt the same for a reason that can explain wrong data too, such as a lock file
    * @param observations the report of the language's adapter about the guest's threads; empty if
    *     there is none
    */
@@ -116,6 +117,7 @@ public final class Step {
       String detail,
       String refusal,
       String doubt,
+      String sharingDoubt,
       String observations) {
     /** Returns the timeout of a waiting guest, or {@link #NO_TIMEOUT}. */
     public long timeoutNanos() {
@@ -145,6 +147,7 @@ public final class Step {
           /* detail= */ readText(in),
           /* refusal= */ readText(in),
           /* doubt= */ readText(in),
+          /* sharingDoubt= */ readText(in),
           /* observations= */ readText(in));
     }
 
@@ -160,7 +163,8 @@ public final class Step {
 
     /** Stands for a step that the engine's watchdog has ended. */
     static Result spinningIn(String function) {
-      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "", "", "");
+      return new Result(
+          Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "", "", "", "");
     }
   }
 }

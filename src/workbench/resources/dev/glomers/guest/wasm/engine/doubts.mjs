@@ -1,11 +1,14 @@
-// Records why a node might crash, or fail to serve its clients, only because it is simulated. The
-// engine's imitation of the machine is never exact, so such a failure has no verdict while a node
-// has a doubt. Any other run keeps its verdict, which distinguishes a doubt from a refusal.
+// Records why a node might fail only because it is simulated. The engine's imitation of the machine
+// is never exact, so only a native build can decide a failure while a node has a doubt. A valid run
+// keeps its verdict, which distinguishes a doubt from a refusal.
+
+/** Finds the name of a log, or a name with a process ID, a time or a node's ID in it. */
+const NO_LOCK = /(?:\.log|\d{5}|(?<![a-z])n\d)[^/]*$/;
 
 /** The doubts about one node during one run. Recording a doubt has no effect on the guest. */
 export class Doubts {
-  /** Whether any incarnation of the node has read from stdin. */
-  hasReadInput = false;
+  /** Whether the node has read input or panicked. Until then, it can only object to the machine. */
+  isExitOwnFault = false;
 
   /**
    * Maps the subject of each doubt, such as a path, to that doubt. The oldest doubt comes first.
@@ -13,6 +16,14 @@ export class Doubts {
    * @type {Map<string, { description: string, isOptional: boolean }>}
    */
   #doubts = new Map();
+
+  /**
+   * The doubts, by subject, that can explain even wrong data: real nodes share one machine, which
+   * tells them apart, whereas simulated nodes have identical machines of their own.
+   *
+   * @type {Map<string, string>}
+   */
+  aboutSharing = new Map();
 
   /** Returns the first doubt, in words that follow the name of the node, or "" if there is none. */
   get first() {
@@ -28,6 +39,13 @@ export class Doubts {
   add(subject, description, isOptional = false) {
     if (this.#doubts.get(subject)?.isOptional !== false) {
       this.#doubts.set(subject, { description, isOptional });
+    }
+  }
+
+  /** @param {string} path a new file or directory, which only one real node could have created */
+  addLock(path) {
+    if (!NO_LOCK.test(path)) {
+      this.aboutSharing.set(path, `created ${path}, for which real nodes would compete`);
     }
   }
 

@@ -267,6 +267,7 @@ export class Guest {
       stderr: this.stderr.take(this.stderr.length),
       refusal: this.refusals.first,
       doubt: this.refusals.doubts.first,
+      sharingDoubt: this.refusals.doubts.aboutSharing.values().next().value ?? "",
       observations: fromAdapter?.observations ?? "",
     });
   }

@@ -21,6 +21,9 @@ const DISPENSABLE_PATHS = [GUEST_DIRECTORY, tmpdir(), "/dev", ...GUEST_FILES.key
 const SYSTEM_FILE =
   /^\/(?:proc\/(?!.*random)|sys\/|etc\/(?:passwd|group|hostname|machine-id|os-release|localtime)$)/;
 
+/** The system files whose contents may differ between the real nodes of a cluster. */
+const PROCESS_FILE = /^\/proc\/(?!.*(?:random|cpuset|cgroup|mountinfo|cpuinfo))/;
+
 /**
  * Runtimes and logging libraries read these variables by themselves, to format a log or a stack
  * trace. Ordinary shells set them, so a guest that misses one is refused nothing.
@@ -83,7 +86,9 @@ export class Refusals {
    */
   addMissingFile(path) {
     const hostPath = this.findOnHost(path);
-    if (hostPath !== undefined) {
+    if (PROCESS_FILE.test(path)) {
+      this.doubts.aboutSharing.set(path, `could not read ${path}`);
+    } else if (hostPath !== undefined) {
       this.#addHiddenFile(path, hostPath);
     } else if (!this.removedPaths.has(path) && !isWithin(path, DATA_DIRECTORY)) {
       this.doubts.add(path, `could not find ${path}`, true);
@@ -135,6 +140,7 @@ export class Refusals {
     this.#descriptions.delete(path);
     this.#descriptions.delete(dirname(path));
     this.doubts.remove(path);
+    this.doubts.aboutSharing.delete(dirname(path)); // A directory for logs is no lock.
     const existing = this.findOnHost(path);
     const written = existing ?? this.findOnHost(dirname(path));
     if (written && !isWritable(written, isDirectory || !existing)) {

@@ -30,7 +30,7 @@ export class FileCalls extends WasiCalls {
       return Errno.SUCCESS;
     }
     failUnless(open.stream === this.guest.stdin, Errno.BADF);
-    this.guest.refusals.doubts.hasReadInput = true;
+    this.guest.refusals.doubts.isExitOwnFault = true;
     this.guest.hooks.onReadOfStdin?.();
     if (open.stream.length === 0) {
       const reason = { outcome: Outcome.BLOCKS_ON_STDIN, value: NO_TIMEOUT };

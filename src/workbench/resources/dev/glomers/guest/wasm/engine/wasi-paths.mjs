@@ -43,11 +43,16 @@ export class PathCalls extends WasiCalls {
   path_create_directory(fd, name, length) {
     const path = this.#resolve(fd, name, length);
     this.files.create(path, true).modifiedNanos = this.guest.wallClockNanos;
+    this.guest.refusals.doubts.addLock(path);
   }
 
   /** @type {(fd: number, name: number, length: number) => number} */
   path_readlink(fd, name, length) {
-    this.files.get(this.#resolve(fd, name, length));
+    const path = this.#resolve(fd, name, length);
+    if (path.startsWith("/proc/")) {
+      this.guest.refusals.addMissingFile(path); // A link such as /proc/self names the process.
+    }
+    this.files.get(path);
     return Errno.INVAL; // The file exists, and no file is a symbolic link.
   }
 
@@ -90,6 +95,9 @@ export class PathCalls extends WasiCalls {
     const inode = creates ? this.files.create(path, false) : this.files.get(path);
     failUnless(inode.isDirectory || (openFlags & OpenFlag.DIRECTORY) === 0, Errno.NOTDIR);
     failUnless(!inode.isDirectory || (openFlags & OpenFlag.CREATE) === 0, Errno.ISDIR);
+    if (creates && openFlags & OpenFlag.EXCLUSIVE) {
+      this.guest.refusals.doubts.addLock(path);
+    }
     if (creates || openFlags & OpenFlag.TRUNCATE) {
       inode.resize(0);
       inode.modifiedNanos = this.guest.wallClockNanos;

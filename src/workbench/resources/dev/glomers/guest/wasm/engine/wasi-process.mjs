@@ -67,9 +67,7 @@ export class ProcessCalls extends WasiCalls {
 
   /** @type {(status: number) => void} */
   proc_exit(status) {
-    // Before its first input, a program can object only to its surroundings. The status 2 is that
-    // of a panic in Go, which shows a bug instead.
-    if (status !== 0 && status !== 2 && !this.guest.refusals.doubts.hasReadInput) {
+    if (status !== 0 && !this.guest.refusals.doubts.isExitOwnFault) {
       this.guest.refusals.doubts.add("exit", "gave up before it had read any input");
     }
     this.guest.hooks.onExit?.();

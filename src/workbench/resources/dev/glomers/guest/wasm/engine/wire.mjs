@@ -29,6 +29,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {Uint8Array} stderr
  * @property {string} refusal
  * @property {string} doubt
+ * @property {string} sharingDoubt
  * @property {string} observations
  *
  * @typedef {StepEnd & StepEffects} StepResult
@@ -112,7 +113,8 @@ function readExactly(length) {
 
 /** @param {StepResult} result */
 export function writeResult(result) {
-  const texts = [result.detail ?? "", result.refusal, result.doubt, result.observations];
+  const { detail = "", refusal, doubt, sharingDoubt, observations } = result;
+  const texts = [detail, refusal, doubt, sharingDoubt, observations];
   const arrays = [result.stdout, result.stderr, ...texts.map(bytesOf)];
   const length = arrays.reduce((sum, bytes) => sum + 4 + bytes.length, RESULT_HEADER_BYTES);
   const message = Buffer.allocUnsafe(length);
