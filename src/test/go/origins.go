@@ -1,8 +1,10 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"log"
+	"os"
 	"sync"
 	"time"
 )
@@ -29,6 +31,14 @@ func addSenders(n *Node) {
 	n.Handlers["spawn"] = func(request Body) Body {
 		go n.Send("lin-kv", note(request)) // go statement
 		return Body{}
+	}
+
+	n.Handlers["write"] = func(request Body) Body {
+		check(json.NewEncoder(os.Stdout).Encode(Message{n.ID, "lin-kv", note(request)})) // own write
+		return Body{}
+	}
+	n.Handlers["dispatch"] = func(request Body) Body {
+		return n.Handlers["write"](request) // dispatcher
 	}
 
 	// The first request starts the writer, which then sends the messages of all requests.

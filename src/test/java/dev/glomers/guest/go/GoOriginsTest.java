@@ -145,6 +145,14 @@ class GoOriginsTest {
   }
 
   @Test
+  void handlerThatWritesItsOwnMessageIsCitedBeforeItsDispatcher() {
+    runWith(ask(0.5, "dispatch", "A"));
+
+    assertThat(comments(recorder.originsOf("note").get(0).stack()))
+        .containsExactly("own write", "dispatcher");
+  }
+
+  @Test
   void writerGoroutineIsTiedToNoRequest() {
     runWith(ask(0.5, "enqueue", "A"), ask(0.6, "enqueue", "B"));
 

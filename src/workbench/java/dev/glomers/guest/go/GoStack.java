@@ -19,25 +19,31 @@ record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
 
   /** Returns the innermost lines of the node's own code, or none if that code is not running. */
   List<SourceLine> ownLines() {
-    return hasOwnCode() ? cite(0) : List.of();
+    return hasOwnCode() ? cite(0, MAX_CITED_LINES) : List.of();
   }
 
   /**
    * Returns the lines that best say why the goroutine sends a message. A node without Maelstrom's
-   * library writes all messages in one function of its own, whose callers say more than it does.
+   * library often writes all messages in one function of its own, whose callers say more than it
+   * does. Any other line that writes may be in a handler or in a helper, so its callers follow it.
+   *
+   * @param isSharedWriter whether the innermost own line has also written the reply to init
    */
-  List<SourceLine> sendingLines() {
+  List<SourceLine> sendingLines(boolean isSharedWriter) {
     boolean hasCallers = frames.stream().filter(GoFrame::isOwnCode).count() > MAX_CITED_LINES;
-    return hasCallers && !isIn(LIBRARY) ? cite(1) : ownLines();
+    return hasCallers && !isIn(LIBRARY)
+        ? cite(isSharedWriter ? 1 : 0, MAX_CITED_LINES + 1)
+        : ownLines();
   }
 
-  private List<SourceLine> cite(int skippedFrames) {
+  /** Returns the distinct lines of a range of the own frames, counted from the innermost one. */
+  private List<SourceLine> cite(int from, int to) {
     return Stream.concat(frames.stream(), goStatement.stream())
         .filter(GoFrame::isOwnCode)
-        .skip(skippedFrames)
+        .skip(from)
         .map(GoFrame::line)
         .distinct()
-        .limit(MAX_CITED_LINES)
+        .limit(to - from)
         .toList();
   }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what {@code go-observer.mjs} reports about one incarnation of a simulated Go node. A report
@@ -41,8 +42,10 @@ final class ObserverReports implements Observations {
    * A reported stack.
    *
    * @param sendingLines the lines to cite for a message that is sent from this stack
+   * @param callerLines the same, if the first of those lines turns out to write all messages
    */
-  private record KnownStack(GoStack stack, List<SourceLine> sendingLines) {}
+  private record KnownStack(
+      GoStack stack, List<SourceLine> sendingLines, List<SourceLine> callerLines) {}
 
   private final GoSourceTree sources;
   private final List<KnownStack> stacks = new ArrayList<>();
@@ -55,6 +58,9 @@ final class ObserverReports implements Observations {
 
   private final List<JsonNode> goroutines = new ArrayList<>();
   private final List<TimeSlice> slices = new ArrayList<>();
+
+  /** The own line that has written the first message, which is the reply to init. */
+  private @Nullable SourceLine firstWritingLine;
 
   ObserverReports(GoSourceTree sources) {
     this.sources = sources;
@@ -107,7 +113,11 @@ final class ObserverReports implements Observations {
     // The goroutine of "go node.Send(...)" runs only the library, and has no handler.
     List<GoFrame> substitute = handler.isEmpty() ? stack.goStatement() : handler;
     GoStack sender = stack.hasOwnCode() ? stack : new GoStack(substitute, List.of());
-    stacks.add(new KnownStack(stack, sender.sendingLines()));
+    stacks.add(
+        new KnownStack(
+            stack,
+            sender.sendingLines(/* isSharedWriter= */ false),
+            sender.sendingLines(/* isSharedWriter= */ true)));
   }
 
   private List<GoFrame> frames(JsonNode array) {
@@ -126,10 +136,15 @@ final class ObserverReports implements Observations {
       return Optional.empty();
     }
     KnownStack known = stackOf(writer);
-    // Text that is no message usually comes from a stray print statement.
-    boolean isStrayText = line.defect() != null && known.stack().hasOwnCode();
-    return Optional.of(
-        new Origin(causeOf(writer), isStrayText ? known.stack().ownLines() : known.sendingLines()));
+    List<SourceLine> lines = known.sendingLines();
+    if (line.defect() != null && known.stack().hasOwnCode()) {
+      lines = known.stack().ownLines(); // Such text usually comes from a stray print statement.
+    } else if (!lines.isEmpty()
+        && (firstWritingLine == null || firstWritingLine.equals(lines.get(0)))) {
+      firstWritingLine = lines.get(0);
+      lines = known.callerLines();
+    }
+    return Optional.of(new Origin(causeOf(writer), lines));
   }
 
   @Override
