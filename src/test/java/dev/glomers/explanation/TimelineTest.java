@@ -58,6 +58,23 @@ class TimelineTest {
     assertThat(preemptedLines()).containsExactly(23);
   }
 
+  @Test
+  void threadIsNotNamedAfterARequestThatWasAnsweredEarlier() {
+    long initId =
+        transcript.messages().stream()
+            .filter(
+                message -> message.type().equals("init") && message.dest().equals(lostCopy.dest()))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    transcript.preempted(
+        new Preemption(
+            lostCopy.arrivedNanos(), lostCopy.dest(), at(lostCopy.id(), 1), List.of(initId)));
+
+    assertThat(explain().rows())
+        .anyMatch(row -> row.text().endsWith("'s copy and runs another thread"));
+  }
+
   private void preemptReceiverAt(int line) {
     transcript.preempted(
         new Preemption(

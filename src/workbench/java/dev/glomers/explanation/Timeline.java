@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Turns the messages of a slice, and the faults that touched them, into rows. */
@@ -216,9 +217,13 @@ final class Timeline {
   }
 
   private Row toNote(Preemption preemption) {
+    // A thread that outlives the reply to its request, as a ticker does, has work of its own.
+    Predicate<RecordedMessage> isPending =
+        request ->
+            request.reply().stream().allMatch(reply -> reply.sentNanos() >= preemption.timeNanos());
     String text =
         preemption.describe(
-            id -> focus.run().message(id).map(Timeline::nameOf),
+            id -> focus.run().message(id).filter(isPending).map(Timeline::nameOf),
             id -> focus.violator().isEmpty() && messages.stream().anyMatch(row -> row.id() == id));
     return new Row.Note(
         preemption.timeNanos(), preemption.node(), text, preemption.origin().stack());
