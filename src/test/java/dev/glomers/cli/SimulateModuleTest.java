@@ -192,6 +192,14 @@ class SimulateModuleTest extends ModuleFixture {
 
   @Test
   @Tag("long")
+  void fixedProcessIdExcusesNoCrash() throws IOException {
+    LaunchResult result =
+        glomers("simulate " + ECHO + " --bin", GoNodes.plainModuleFile(), "--", "panic");
+    assertThat(outputWithStatus(1, result)).doesNotContain("os.Getpid");
+  }
+
+  @Test
+  @Tag("long")
   void duplicateIdsOfAModuleWithAFixedProcessIdGetNoVerdict() throws IOException {
     LaunchResult result =
         glomers("simulate " + IDS + " --bin", GoNodes.plainModuleFile(), "--", "pid-ids");

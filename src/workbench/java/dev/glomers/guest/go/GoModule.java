@@ -37,7 +37,7 @@ public record GoModule(GoSourceTree sources, LanguageLimits limits) implements W
       "stops all its goroutines in WebAssembly. Build it with Go 1.21 or later, and not with TinyGo";
 
   private static final String PROCESS_ID_PROBLEM =
-      "gets 3 from os.Getpid, as every node does after a plain go build. Use --go instead of --bin,"
+      "may use os.Getpid, which returns 3 on every node after a plain go build. Use --go instead of --bin,"
           + " or build with -gcflags=syscall=-l and without -ldflags=-s";
 
   /** Returns whether a module contains the runtime of Go or of TinyGo. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param blockingReadProblem a predicate that says what a blocking read of stdin does wrong, and
  *     how to avoid it; empty if such a read is harmless
  * @param minSleepNanos the shortest time for which the runtime's timers sleep on Linux
- * @param doubt a predicate that says why any node of this module may fail although its source is
+ * @param doubt a predicate that says why this module may issue an ID twice although its source is
  *     correct, or ""
  * @param sourceLineObstacle a clause that says why explanations cite no lines, if they do not
  */

@@ -11,10 +11,12 @@ import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.world.World;
 import dev.glomers.support.text.EscapeSequences;
+import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import dev.glomers.workload.evidence.SourceLine;
 import dev.glomers.workload.evidence.StderrExcerpt;
+import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -216,9 +218,14 @@ final class WasmNode extends ProgramNode {
 
   @Override
   public Optional<String> doubtAbout(Anomaly failure) {
-    // A call that fails alike on all nodes, such as the creation of a log, explains no wrong data.
-    String ofFailedCall = AnomalyKinds.gravityOf(failure).isAboutData() ? "" : doubt;
-    return Stream.of(exitDoubt, ofFailedCall, sharingDoubt, language.limits().doubt())
+    // A call that fails alike on all nodes explains no wrong data. Nodes that cannot tell each
+    // other apart may return wrong data, but neither crash nor lose a value for that reason.
+    Gravity gravity = AnomalyKinds.gravityOf(failure);
+    return Stream.of(
+            exitDoubt,
+            gravity.isAboutData() ? "" : doubt,
+            gravity == Gravity.WRONG_DATA ? sharingDoubt : "",
+            UniqueIdsChecker.DUPLICATE.matches(failure) ? language.limits().doubt() : "")
         .filter(reason -> !reason.isEmpty())
         .findFirst()
         .map(reason -> id() + " " + Quotes.abbreviate(reason));

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>Without {@link GoSystemCalls}, a node that uses {@code signal.Notify} gets no verdict, and
- *       {@code os.Getpid} puts each failure in doubt. {@code runtime.NumCPU} returns 1, which can
+ *       {@code os.Getpid} puts duplicate IDs in doubt. {@code runtime.NumCPU} returns 1, which can
  *       fail a node that is correct on a larger machine.
  *   <li>Without {@link GoRefusals}, a refused program, connection, time zone or variable is noticed
  *       only if the node exits with Go's error. Otherwise the run's verdict counts.

@@ -2,8 +2,8 @@
 // is never exact, so only a native build can decide a failure while a node has a doubt. A valid run
 // keeps its verdict, which distinguishes a doubt from a refusal.
 
-/** Finds the name of a log, or a name with a process ID, a time or a node's ID in it. */
-const NO_LOCK = /(?:\.log|\d{5}|(?<![a-z])n\d)[^/]*$/;
+/** Finds the word "lock" in a path. */
+const LOCK = /(?<![a-z])lock/i;
 
 /** The doubts about one node during one run. Recording a doubt has no effect on the guest. */
 export class Doubts {
@@ -44,7 +44,7 @@ export class Doubts {
 
   /** @param {string} path a new file or directory, which only one real node could have created */
   addLock(path) {
-    if (!NO_LOCK.test(path)) {
+    if (LOCK.test(path)) {
       this.aboutSharing.set(path, `created ${path}, for which real nodes would compete`);
     }
   }

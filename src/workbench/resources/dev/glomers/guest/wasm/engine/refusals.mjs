@@ -22,7 +22,7 @@ const SYSTEM_FILE =
   /^\/(?:proc\/(?!.*random)|sys\/|etc\/(?:passwd|group|hostname|machine-id|os-release|localtime)$)/;
 
 /** The system files whose contents may differ between the real nodes of a cluster. */
-const PROCESS_FILE = /^\/proc\/(?!.*(?:random|cpuset|cgroup|mountinfo|cpuinfo))/;
+const PROCESS_FILE = /^\/proc\/(?:self|thread-self|\d+)(?!.*(?:cpuset|cgroup|mountinfo))/;
 
 /**
  * Runtimes and logging libraries read these variables by themselves, to format a log or a stack
@@ -88,7 +88,8 @@ export class Refusals {
     const hostPath = this.findOnHost(path);
     if (PROCESS_FILE.test(path)) {
       this.doubts.aboutSharing.set(path, `could not read ${path}`);
-    } else if (hostPath !== undefined) {
+    }
+    if (hostPath !== undefined) {
       this.#addHiddenFile(path, hostPath);
     } else if (!this.removedPaths.has(path) && !isWithin(path, DATA_DIRECTORY)) {
       this.doubts.add(path, `could not find ${path}`, true);
@@ -140,7 +141,6 @@ export class Refusals {
     this.#descriptions.delete(path);
     this.#descriptions.delete(dirname(path));
     this.doubts.remove(path);
-    this.doubts.aboutSharing.delete(dirname(path)); // A directory for logs is no lock.
     const existing = this.findOnHost(path);
     const written = existing ?? this.findOnHost(dirname(path));
     if (written && !isWritable(written, isDirectory || !existing)) {

@@ -67,7 +67,7 @@ export class ProcessCalls extends WasiCalls {
 
   /** @type {(status: number) => void} */
   proc_exit(status) {
-    if (status !== 0 && !this.guest.refusals.doubts.isExitOwnFault) {
+    if (!this.guest.refusals.doubts.isExitOwnFault) {
       this.guest.refusals.doubts.add("exit", "gave up before it had read any input");
     }
     this.guest.hooks.onExit?.();
