@@ -68,9 +68,10 @@ class GuessTest {
     write("broadcast-3a.py", script);
     write("broadcast.py", script);
     write("broadcast_multi.py", script);
-    write("main.py", script + "import broadcast_multi").toFile().setExecutable(true);
+    write("broadcast-3c-old.py", script);
+    write("broadcast-3c.py", script + "import broadcast_multi").toFile().setExecutable(true);
 
-    assertThat(nodes()).containsExactlyInAnyOrder("--bin broadcast-3a.py", "--bin main.py");
+    assertThat(nodes()).containsExactlyInAnyOrder("--bin broadcast-3a.py", "--bin broadcast-3c.py");
   }
 
   @Test

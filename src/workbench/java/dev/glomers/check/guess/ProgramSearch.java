@@ -3,6 +3,7 @@ package dev.glomers.check.guess;
 import dev.glomers.guest.rust.CargoProject;
 import dev.glomers.guest.rust.CargoWorkspace.Binary;
 import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.session.project.ProjectFiles;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -282,17 +284,32 @@ final class ProgramSearch {
   }
 
   /**
-   * Recognizes a script such as {@code broadcast-3a.py}, whose part must not pass with another
-   * script. A script beside compiled nodes is a leftover, and an imported script is a library.
+   * Recognizes a script such as {@code broadcast-3a.py}, whose part must not pass with the script
+   * of another part. A script beside compiled nodes is a leftover, and an imported script is a
+   * library.
    */
   private boolean lacksOnlyChmod(Path file, List<Path> executables) {
-    UserProgram script = programAt(file, Kind.FILE, null);
     return nodes.isEmpty()
         && Course.challenges().stream()
-            .filter(challenge -> names.namesChallenge(script, challenge))
-            .anyMatch(challenge -> names.namesPart(script, Course.lessonsOf(challenge)))
+            .anyMatch(challenge -> isAloneInNamingPart(file, challenge, executables))
         && isScript(file)
         && executables.stream().noneMatch(other -> imports.filesUsedBy(other).contains(file));
+  }
+
+  /** Returns whether a file names a part of a challenge for which no executable may be meant. */
+  private boolean isAloneInNamingPart(Path file, String challenge, List<Path> executables) {
+    UserProgram script = programAt(file, Kind.FILE, null);
+    List<Lesson> lessons = Course.lessonsOf(challenge);
+    return names.namesChallenge(script, challenge)
+        && names.namesPart(script, lessons)
+        && executables.stream()
+            .map(executable -> programAt(executable, Kind.FILE, null))
+            .filter(
+                other -> names.namesChallenge(other, challenge) || !names.namesAnyChallenge(other))
+            .allMatch(
+                other ->
+                    Collections.disjoint(
+                        names.bestParts(other, lessons), names.bestParts(script, lessons)));
   }
 
   /**
