@@ -74,6 +74,7 @@ class QuarkusProjectIT {
         .contains("KafkaNode.java ran in the simulator", "return new SendOk(offset);");
     String replay = lineFrom(output, "glomers simulate --replay");
     assertThat(run(1, replay)).contains("your challenge my-kafka");
+    run(0, replay + " --solution textbook");
     starter.paste("SharedLog", "KafkaNode", "my-kafka");
     run(0, replay);
   }

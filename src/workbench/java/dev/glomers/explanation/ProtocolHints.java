@@ -67,7 +67,7 @@ final class ProtocolHints {
               "No such file|Cannot find module '/|Unable to access jarfile|find or load main class",
               "A node starts in the directory for temporary files: name files by absolute paths."),
           new StderrHint(
-              "(?i)\\busage:",
+              "(?i)^usage:",
               "If the node needs arguments, add a line such as 1.args=echo to glomers.properties, or pass them after --."));
 
   private static final String SOURCE_HINT =

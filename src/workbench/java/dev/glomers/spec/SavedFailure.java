@@ -8,10 +8,12 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.config.CommandLineProperties;
 import dev.glomers.explanation.Shrinker;
 import dev.glomers.history.Anomaly;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.part.Solution;
 import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.BuildVersion;
@@ -179,6 +181,7 @@ public record SavedFailure(
     }
     if (bean != null
         && replacement == null
+        && !CommandLineProperties.get().containsKey(Solution.PROPERTY)
         && WhoseNodes.isOurs(parts.get(0).with(properties).challenge())) {
       throw new UserError(
           "--replay: your challenge %s has saved this failure, so replay it in that challenge's project"
