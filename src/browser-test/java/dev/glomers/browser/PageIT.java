@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
@@ -207,20 +208,14 @@ class PageIT {
   @Tag("long")
   void doubleClickInjectsAFaultAndOnlyALaterClickUndoesIt(String verb, String label, String undo) {
     tab.open("part=3c" + NO_FAULTS + "&at=4");
-    tab.page.evaluate(
-        """
-        window.millis = 0;
-        addEventListener("click", event => Object.defineProperty(event, "timeStamp", { value: millis }), true);
-        """);
     tab.node("n1").click();
     tab.page.click("#" + verb);
     tab.assertShows("#" + verb, label);
 
-    tab.page.evaluate("window.millis = 250");
-    tab.page.click("#" + verb);
+    tab.page.mouse().down(new Mouse.DownOptions().setClickCount(2));
+    tab.page.mouse().up(new Mouse.UpOptions().setClickCount(2));
     assertThat(tab.page.evaluate("acts().join()")).isEqualTo("4 " + verb + " n1");
 
-    tab.page.evaluate("window.millis = 1000");
     tab.page.click("#" + verb);
     assertThat((String) tab.page.evaluate("acts().join()")).endsWith(undo + " n1");
   }

@@ -311,11 +311,7 @@ for (const [key, name] of Object.entries(ACT_KEYS)) KEYS[key] = CLICKS[name] = (
 for (const [name, action] of Object.entries(CLICKS)) ui[name].onclick = action;
 
 // These buttons offer to undo a fault as soon as it is shown, so they ignore the second click of a double click.
-let lastClick = null;
-onclick = event => { lastClick = event; };
-for (const button of [ui.kill, ui.pause, ui.cut]) button.onclick = ({ timeStamp }) => {
-  if (lastClick?.target !== button || timeStamp - lastClick.timeStamp > 400) CLICKS[button.id]();
-};
+for (const button of [ui.kill, ui.pause, ui.cut]) button.onclick = event => { if (event.detail < 2) CLICKS[button.id](); };
 
 const OPERATED_BY_SPACE = "button, summary, select";
 /** A control keeps the focus after a click, and regains it when its dialog closes, but Space must then still play. */
