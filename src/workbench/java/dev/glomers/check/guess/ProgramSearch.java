@@ -265,8 +265,11 @@ final class ProgramSearch {
   }
 
   private void findScripts() {
-    List<Path> executables =
-        files.stream().filter(Files::isExecutable).filter(ProgramSearch::isScript).toList();
+    Set<Path> executables =
+        files.stream()
+            .filter(Files::isExecutable)
+            .filter(ProgramSearch::isScript)
+            .collect(Collectors.toSet());
     for (Path file : files) {
       if (executables.contains(file) || lacksOnlyChmod(file, executables)) {
         boolean isTest = TEST_SCRIPT.matcher(ProjectFiles.nameOf(file)).matches();
@@ -288,7 +291,7 @@ final class ProgramSearch {
    * of another part. A script beside compiled nodes is a leftover, and an imported script is a
    * library.
    */
-  private boolean lacksOnlyChmod(Path file, List<Path> executables) {
+  private boolean lacksOnlyChmod(Path file, Set<Path> executables) {
     return nodes.isEmpty()
         && Course.challenges().stream()
             .anyMatch(challenge -> isAloneInNamingPart(file, challenge, executables))
@@ -297,7 +300,7 @@ final class ProgramSearch {
   }
 
   /** Returns whether a file names a part of a challenge for which no executable may be meant. */
-  private boolean isAloneInNamingPart(Path file, String challenge, List<Path> executables) {
+  private boolean isAloneInNamingPart(Path file, String challenge, Set<Path> executables) {
     UserProgram script = programAt(file, Kind.FILE, null);
     List<Lesson> lessons = Course.lessonsOf(challenge);
     return names.namesChallenge(script, challenge)
