@@ -199,6 +199,12 @@ class HintsTest {
     assertThat(hintOfExit("giving up", "key does not exist")).isEmpty();
   }
 
+  @Test
+  void onlyAUsageLineGetsTheHintAboutArguments() {
+    assertThat(hintOfExit("Usage: node echo|ids", "starting")).contains("1.args=");
+    assertThat(hintOfExit("memory usage: 3 MB", "starting")).isEmpty();
+  }
+
   private static String hintOfExit(String lastLine, String earlierLine) {
     Bug bug = named("NEVER_GOSSIPS");
     Run run = bug.simulation(bug.test().but().timeLimit(1).build()).run(1);
