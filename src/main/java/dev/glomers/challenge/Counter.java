@@ -111,6 +111,9 @@ public final class Counter implements Challenge {
     private final Replication replication;
     private final Map<String, Total> latestTotals = new HashMap<>();
 
+    /** The position of the last total in each incarnation's log, whether or not reads see it. */
+    private final Map<String, Integer> lastPositions = new HashMap<>();
+
     /** The counter's value at this node, which is the sum of all the latest totals. */
     private BigInteger sum = BigInteger.ZERO;
 
@@ -151,11 +154,19 @@ public final class Counter implements Challenge {
       return replication.failOnFullDisk(acknowledged, ErrorCode.CRASH);
     }
 
-    /** Hides this node's new total until it is acknowledged, so that a read never has to wait. */
+    /**
+     * Drops the previous total at once, so that a write to the store holds one total for any number
+     * of concurrent adds. Hides this node's new total until it is acknowledged, so that a read
+     * never has to wait.
+     */
     @Override
     public void apply(String incarnation, int position, Json item) {
       if (item.isNull()) {
         return;
+      }
+      Integer replacedPosition = lastPositions.put(incarnation, position);
+      if (replacedPosition != null) {
+        replication.drop(incarnation, replacedPosition);
       }
       Total total = new Total(incarnation, position, item.as(BigInteger.class));
       if (incarnation.equals(replication.incarnation())) {
@@ -166,13 +177,12 @@ public final class Counter implements Challenge {
       }
     }
 
-    /** Replaces an incarnation's total with a newer one, and drops the old one from its log. */
+    /** Replaces an incarnation's total with a newer one. */
     private void merge(Total total) {
       Total previous = latestTotals.put(total.incarnation(), total);
       sum = sum.add(total.value());
       if (previous != null) {
         sum = sum.subtract(previous.value());
-        replication.drop(previous.incarnation(), previous.position());
       }
     }
 

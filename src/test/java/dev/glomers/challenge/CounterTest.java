@@ -196,6 +196,21 @@ class CounterTest {
     assertThat(sentToStore).containsExactly(cas("", "['n1.0',1,[7]]"));
   }
 
+  /** No peer responds, so with the level {@code ALL} no add is ever acknowledged. */
+  @ParameterizedTest
+  @ValueSource(strings = {"RECEIVED", "STORED", "ALL"})
+  void storeHoldsOnlyTheLatestTotalHoweverManyAddsAreInFlight(Acknowledge level) {
+    acknowledge = level;
+    startNode();
+    for (int burst = 0; burst < 3; burst++) {
+      for (int client = 0; client < 100; client++) {
+        add("1");
+      }
+      advanceTime(INTERVAL);
+    }
+    assertThat(sentToStore).last().isEqualTo(cas("['n1.0',199,[200]]", "['n1.0',299,[300]]"));
+  }
+
   @Test
   void nodeGossipsOnlyItsLatestTotal() {
     startNode();
@@ -263,7 +278,7 @@ class CounterTest {
     assertThat(sentToOthers.stream().filter(line -> line.contains("add_ok"))).hasSize(3);
     assertThat(read()).isEqualTo("7");
     assertThat(sentToStore)
-        .contains(cas("", "['n1.0',0,[1]]"), cas("['n1.0',0,[1]]", "['n1.0',0,[1,3,7]]"));
+        .contains(cas("", "['n1.0',0,[1]]"), cas("['n1.0',0,[1]]", "['n1.0',2,[7]]"));
   }
 
   @Test

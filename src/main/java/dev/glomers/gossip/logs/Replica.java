@@ -261,6 +261,7 @@ public final class Replica {
     Objects.checkIndex(end - 1, length(log));
     Slot slot = findItem(log, end);
     if (slot != null) {
+      slot.isDropRequested = true;
       pendingDrops.add(new PendingDrop(slot, arrivalCount));
       applyPendingDrops();
     }
@@ -274,11 +275,15 @@ public final class Replica {
   }
 
   /**
-   * Returns whether an item was dropped, and a later item of its log preserves the log's length.
+   * Returns whether an item was dropped, and a later item of its log preserves the log's length. A
+   * drop counts even before it takes effect, so a write may omit the item only if that write covers
+   * all current arrivals.
    */
   public boolean isReplaced(Arrival item) {
     Slot slot = findItem(item.log(), item.end());
-    return slot == null || isObsolete(slot.arrival, version);
+    return slot == null
+        || isObsolete(slot.arrival, version)
+        || (slot.isDropRequested && dropsItems() && item.end() < length(item.log()));
   }
 
   /** Returns the number of arrivals that precede a live item, whose position counts from 1. */

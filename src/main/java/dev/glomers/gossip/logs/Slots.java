@@ -18,6 +18,9 @@ final class Slots {
     /** Whether the replica has found the arrival obsolete, which it then remains. */
     boolean isKnownObsolete;
 
+    /** Whether the application has dropped the item. The drop may not have taken effect yet. */
+    boolean isDropRequested;
+
     Slot(int index, Arrival arrival) {
       this.index = index;
       this.arrival = arrival;

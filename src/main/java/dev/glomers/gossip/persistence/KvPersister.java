@@ -50,8 +50,9 @@ import org.jspecify.annotations.Nullable;
  * includes the items from peers too. One node's chunks then hold a prefix of that node's arrivals,
  * and a union of such prefixes lacks no cause.
  *
- * <p>If the application drops items, a write cannot be split. The live items that arrive between
- * two writes must then stay below 63 MiB, or no node can read the chunk again.
+ * <p>A closed chunk keeps its items for ever, so a write omits every item that the application has
+ * dropped, even if the replacement is not stored yet. Such a write cannot be split. The live items
+ * that arrive between two writes must then stay below 63 MiB, or no node can read the chunk again.
  */
 public final class KvPersister {
   /**
@@ -256,7 +257,8 @@ public final class KvPersister {
     private boolean belongsInChunk(Arrival arrival) {
       return arrival instanceof Arrival.Item
           && !stored.contains(arrival)
-          && (storesCauses || ownLogs.contains(arrival.log()));
+          && (storesCauses || ownLogs.contains(arrival.log()))
+          && !replica.isReplaced(arrival);
     }
 
     private void write(List<Arrival> items, boolean isFull, int arrivalCount) {

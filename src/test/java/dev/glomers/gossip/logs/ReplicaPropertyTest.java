@@ -108,7 +108,10 @@ class ReplicaPropertyTest {
       int start = drawSize(durableCount);
       assertThat(replica.arrivalsAfter(start)).isEqualTo(needed(start, list.size(), all));
       if (list.get(random.nextInt(list.size())) instanceof Item item) {
-        assertThat(replica.isReplaced(item)).isEqualTo(isObsolete(item, all));
+        boolean isDropRequested =
+            drops.stream().anyMatch(drop -> item.equals(list.get(drop.index())));
+        Item afterDrops = isDropRequested ? new Item(item.log(), item.end(), Json.NULL) : item;
+        assertThat(replica.isReplaced(item)).isEqualTo(isObsolete(afterDrops, all));
         if (!isObsolete(item, all)) {
           assertThat(replica.indexOfItem(item.log(), item.end())).isEqualTo(list.indexOf(item));
         }
