@@ -35,6 +35,27 @@ final class Harness {
     return parent == null ? 1 : parent.pid();
   }
 
+  /**
+   * Returns the process that the harness has created for this node: the outermost launcher that has
+   * passed its input pipe on to the node, or else the node itself. Messages may have waited in that
+   * pipe since the process started.
+   *
+   * <p>The rule is stricter than that of {@link #pid}, which also skips a shell or a harness that
+   * has long been running and merely shares the node's output or terminal. The age of such a
+   * process would make the node withhold replies that are in time.
+   */
+  static ProcessHandle launchedProcess() {
+    ProcessHandle launched = ProcessHandle.current();
+    String input = fileOf(launched, "0");
+    boolean isPipe = input.startsWith("pipe:") || input.startsWith("socket:");
+    ProcessHandle parent = launched.parent().orElse(null);
+    while (isPipe && parent != null && input.equals(fileOf(parent, "0"))) {
+      launched = parent;
+      parent = parent.parent().orElse(null);
+    }
+    return launched;
+  }
+
   private static boolean isLauncher(ProcessHandle parent, ProcessHandle child) {
     String input = fileOf(child, "0");
     String program = parent.info().command().orElse("");

@@ -77,11 +77,13 @@ public final class StdioNode {
     EventLoop.startDaemon("reader", newInbox::readUntilEnd);
   }
 
-  /** Returns when this process was created, on the {@link System#nanoTime} scale. */
+  /**
+   * Returns when this process or its launcher was created, on the {@link System#nanoTime} scale.
+   */
   private static long processStartNanos() {
-    Instant now = Instant.now();
-    Instant start = ProcessHandle.current().info().startInstant().orElse(now);
-    return System.nanoTime() - Duration.between(start, now).toNanos();
+    Instant start = Harness.launchedProcess().info().startInstant().orElse(Instant.now());
+    Duration age = Duration.between(start, Instant.now());
+    return System.nanoTime() - age.toNanos();
   }
 
   /** Runs the node on the calling thread until stdin ends or stdout is closed. */
