@@ -2,6 +2,7 @@ package dev.glomers.gossip;
 
 import dev.glomers.config.ConfigChecks;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
+import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Sync;
@@ -177,6 +178,9 @@ public final class Gossip {
             ? storage.get().temporaryJournal("gossip")
             : Optional.empty();
     if (journal.isPresent()) {
+      storage
+          .get()
+          .requireSameDurability(cluster.self(), "gossip", Durability.TEMPORARY, Extent.class);
       return DiskJournal.recover(
           journal.get(), Durability.TEMPORARY, scheduler, cluster.self(), numberAfter);
     }
@@ -189,6 +193,7 @@ public final class Gossip {
       Cluster cluster, LongUnaryOperator numberAfter) {
     if (config.durability() == Durability.DISK) {
       Storage disk = storage.get();
+      disk.requireSameDurability(cluster.self(), "gossip", Durability.DISK, Extent.class);
       return () ->
           DiskJournal.recover(disk, Durability.DISK, scheduler, cluster.self(), numberAfter);
     }

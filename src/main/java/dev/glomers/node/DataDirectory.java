@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.glomers.node.NodeStart.Reason;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -23,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * The directory of a node's journals: the one that {@code glomers.data-dir} names, or else one of
  * the {@link TemporaryDirectories}. This class decides which journals the node finds there.
  *
- * <p>Invariant: a process reads, writes or deletes a journal only while it holds the lock on that
- * journal's lock file.
+ * <p>Invariant: a process recovers from, writes or deletes a journal only while it holds the lock
+ * on that journal's lock file.
  */
 final class DataDirectory {
   /**
@@ -117,6 +119,45 @@ final class DataDirectory {
   /** Returns false for a node that is started by hand, unless the user has chosen a directory. */
   boolean keepsTemporaryJournals() {
     return startReason != null && (startReason != Reason.MANUAL || configured.isPresent());
+  }
+
+  /**
+   * Implements {@link dev.glomers.runtime.Storage#requireSameDurability}. Only a start by hand is
+   * checked. A test with the durability {@code temporary} starts empty beside an older synced
+   * journal, and a restart during that test must do the same.
+   */
+  void requireSameDurability(String node, String engine, Durability durability, Class<?> recordType)
+      throws IOException {
+    if (startReason != Reason.MANUAL || configured.isEmpty()) {
+      return;
+    }
+    Path synced = NodeFiles.synced(configured.get(), node).journal();
+    Path temporary = NodeFiles.temporary(configured.get(), node, challenge, engine).journal();
+    Path own = durability == Durability.DISK ? synced : temporary;
+    Path other = durability == Durability.DISK ? temporary : synced;
+    if (!hasRecords(own) && hasRecords(other) && beginsWith(other, recordType)) {
+      throw new StorageException(
+          ("%s: this node wrote the journal with another durability; restore that setting,"
+                  + " rename the file to %s to keep its data, or delete it to start empty")
+              .formatted(other, own.getFileName()));
+    }
+  }
+
+  private boolean hasRecords(Path journal) throws IOException {
+    return Files.exists(journal)
+        && Files.size(journal) > JournalFormat.headerLine(challenge).length;
+  }
+
+  /** Returns whether this challenge wrote the journal, and its first record has the given type. */
+  private boolean beginsWith(Path journal, Class<?> recordType) throws IOException {
+    try (FileChannel file = FileChannel.open(journal)) {
+      return new JournalReader(journal, file)
+          .firstRecord(challenge)
+          .map(record -> record.as(recordType))
+          .isPresent();
+    } catch (StorageException | RpcException foreignHeaderOrRecord) {
+      return false;
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.glomers.node;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
@@ -52,6 +53,16 @@ final class FileStorage implements Storage {
     return directory.keepsTemporaryJournals()
         ? Optional.of(new TemporaryJournal(engine, new Disk.Unsynced()))
         : Optional.empty();
+  }
+
+  @Override
+  public void requireSameDurability(
+      String node, String engine, Durability durability, Class<?> recordType) {
+    try {
+      directory.requireSameDurability(node, engine, durability, recordType);
+    } catch (IOException | StorageException e) {
+      throw endNode(node, e, new NonBlockingFuture<>());
+    }
   }
 
   @Override

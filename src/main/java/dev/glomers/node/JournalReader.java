@@ -15,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -88,6 +89,15 @@ final class JournalReader {
               .formatted(path, offset, proof.getAsLong()));
     }
     return offset;
+  }
+
+  /** Returns the first payload that {@link #replay} would pass on, and reads no further. */
+  Optional<Json> firstRecord(String challenge) throws IOException {
+    long offset = readHeaderLine(challenge);
+    int size = validPayloadSize(offset);
+    return size > 0
+        ? Optional.of(Json.ofTrustedText(readBytes(offset + RECORD_HEADER_SIZE, size)))
+        : Optional.empty();
   }
 
   /** Checks that the challenge may open this journal, and returns the header line's length. */

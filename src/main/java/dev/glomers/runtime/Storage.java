@@ -89,4 +89,18 @@ public interface Storage {
   default Optional<Storage> temporaryJournal(String engine) {
     return Optional.empty();
   }
+
+  /**
+   * Keeps a replication engine from starting empty after the user has changed its durability
+   * between {@code temporary} and {@code disk}. An engine calls this method before it opens its
+   * journal.
+   *
+   * @param durability the durability of the journal that the engine is about to open
+   * @param recordType the type of the engine's records, which tells the engine's journal from one
+   *     that a bean has written for itself
+   * @throws StorageException if the node was started by hand, and only the journal of the other
+   *     durability holds records of the engine. The node then exits with status 3.
+   */
+  default void requireSameDurability(
+      String node, String engine, Durability durability, Class<?> recordType) {}
 }

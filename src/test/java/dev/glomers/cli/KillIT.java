@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -388,6 +389,41 @@ class KillIT {
   }
 
   private record Sum(long value) {}
+
+  @ParameterizedTest
+  @CsvSource({
+    "pn-counter, temporary, disk, n0@counter@gossip, n0",
+    "pn-counter, disk, temporary, n0, n0@counter@gossip"
+  })
+  @Tag("long")
+  void nodeWithAnotherDurabilityExitsUntilItsJournalIsRenamed(
+      String part, String before, String after, String oldName, String newName) throws Exception {
+    String lines =
+        """
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}
+        {"src":"c1","dest":"n0","body":{"type":"read","msg_id":2,"key":1}}
+        """;
+    Path input = Files.writeString(dataDirectory.resolve("input"), lines);
+    String type = part.equals("lin-kv") ? "write" : "add";
+    durability = before;
+    startAndCall(
+        node(part), 0, "c0", "\"type\":\"" + type + "\",\"key\":1,\"value\":4,\"delta\":4");
+    durability = after;
+
+    assertThat(node(part).redirectInput(input.toFile()).start().waitFor()).isEqualTo(3);
+
+    assertThat(dataDirectory.resolve("stderr")).content().contains(newName + ".journal");
+    Files.move(
+        dataDirectory.resolve(oldName + ".journal"), dataDirectory.resolve(newName + ".journal"));
+    assertThat(
+            node(part)
+                .redirectInput(input.toFile())
+                .start()
+                .inputReader(StandardCharsets.UTF_8)
+                .lines())
+        .last(InstanceOfAssertFactories.STRING)
+        .contains("\"value\":4");
+  }
 
   private void assertKeepsItsWritesUntilANewTestBegins(List<String> launcher) throws IOException {
     ProcessBuilder command = new ProcessBuilder(new ArrayList<>(launcher));

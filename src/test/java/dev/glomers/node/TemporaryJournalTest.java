@@ -2,10 +2,12 @@ package dev.glomers.node;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.node.NodeStart.Reason;
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a node's temporary journals within one process. {@code KillIT} restarts real nodes. */
 class TemporaryJournalTest {
@@ -106,6 +110,54 @@ class TemporaryJournalTest {
 
     directory.open("n1", "gossip", disk, replayed::add);
     assertThat(replayed).isEmpty();
+  }
+
+  private void writeJournal(String name, String challenge, List<?> records) throws IOException {
+    Path path = root.resolve(name + ".journal");
+    new JournalFile(disk, path, challenge, replayed::add, log::add).append(records);
+  }
+
+  /** Starts a node whose gossip engine has integers as its records. */
+  private void startEngine(Reason reason, Durability durability) {
+    startInDataDirectory(reason).requireSameDurability("n1", "gossip", durability, Integer.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DISK, n1, n1@kafka@gossip", "TEMPORARY, n1@kafka@gossip, n1"})
+  void nodeStopsIfOnlyTheJournalOfTheOtherDurabilityHasRecords(
+      Durability durability, String own, String other) throws IOException {
+    writeJournal(other, "kafka", List.of(1));
+    assertThatThrownBy(() -> startEngine(Reason.MANUAL, durability))
+        .hasMessageContainingAll(other + ".journal:", "rename the file to " + own + ".journal");
+    assertThatThrownBy(postedTasks.get(0)::run).isInstanceOf(StorageException.class);
+
+    writeJournal(own, "kafka", List.of());
+    assertThatThrownBy(() -> startEngine(Reason.MANUAL, durability))
+        .isInstanceOf(StorageException.class);
+
+    writeJournal(own, "kafka", List.of(2));
+    assertThatCode(() -> startEngine(Reason.MANUAL, durability)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a new test,                  NEW_TEST, TEMPORARY, n1,              kafka, 1",
+    "a restart during that test,  RESTART,  TEMPORARY, n1,              kafka, 1",
+    "the journal of another part, MANUAL,   TEMPORARY, n1,              txn,   1",
+    "a journal of the bean,       MANUAL,   TEMPORARY, n1,              kafka, [1]",
+    "another engine,              MANUAL,   DISK,      n1@kafka@raft,   kafka, 1",
+    "an empty journal,            MANUAL,   DISK,      n1@kafka@gossip, kafka,"
+  })
+  void engineStartsEmptyBesideAJournalThatItWouldNotContinue(
+      String reason,
+      Reason start,
+      Durability durability,
+      String name,
+      String challenge,
+      String record)
+      throws IOException {
+    writeJournal(name, challenge, record == null ? List.of() : List.of(Json.ofTrustedText(record)));
+    assertThatCode(() -> startEngine(start, durability)).as(reason).doesNotThrowAnyException();
   }
 
   @Test
