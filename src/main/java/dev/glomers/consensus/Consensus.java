@@ -7,6 +7,7 @@ import dev.glomers.consensus.Messages.RequestVote;
 import dev.glomers.consensus.Messages.Vote;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Durability;
@@ -178,6 +179,11 @@ public final class Consensus {
     return startReplica(cluster, on, clientTimeout, machine.toMachine());
   }
 
+  /** The outline of the records that {@link PersistentState} writes. */
+  private record JournalRecordShape(
+      long currentTerm, String votedFor, Json snapshot, long firstIndex, Json entries)
+      implements Tuple {}
+
   private <R> Agreement<R> startReplica(
       Cluster cluster, Handlers on, Duration clientTimeout, Machine<R> machine) {
     Storage journal =
@@ -186,6 +192,12 @@ public final class Consensus {
           case DISK -> storage.get();
           case MEMORY, SEQ_KV, LIN_KV -> null;
         };
+    if (journal != null) {
+      storage
+          .get()
+          .requireSameDurability(
+              cluster.self(), "raft", config.durability(), JournalRecordShape.class);
+    }
     PersistentState state = new PersistentState(journal, scheduler);
     ActiveClients clients = new ActiveClients(scheduler);
     long incarnation = scheduler.random().nextLong(Long.MAX_VALUE);

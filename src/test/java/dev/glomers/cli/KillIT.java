@@ -393,7 +393,9 @@ class KillIT {
   @ParameterizedTest
   @CsvSource({
     "pn-counter, temporary, disk, n0@counter@gossip, n0",
-    "pn-counter, disk, temporary, n0, n0@counter@gossip"
+    "pn-counter, disk, temporary, n0, n0@counter@gossip",
+    "lin-kv, temporary, disk, n0@lin-kv@raft, n0",
+    "lin-kv, disk, temporary, n0, n0@lin-kv@raft"
   })
   @Tag("long")
   void nodeWithAnotherDurabilityExitsUntilItsJournalIsRenamed(
