@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * The entry point of the gossip engine, which replicates every item that one node adds to all other
@@ -52,6 +53,8 @@ import java.util.function.Supplier;
  */
 @Singleton
 public final class Gossip {
+  private static final Logger LOG = Logger.getLogger(Gossip.class);
+
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final Provider<Storage> storage;
@@ -226,6 +229,11 @@ public final class Gossip {
         recovered.thenCompose(
             recovery -> {
               String incarnation = Incarnations.name(cluster.self(), recovery.incarnationNumber());
+              if (recovery.persists() && LOG.isDebugEnabled()) {
+                int count =
+                    recovery.extents().stream().mapToInt(extent -> extent.items().size()).sum();
+                LOG.debugf("%s recovered %d items", incarnation, count);
+              }
               Replication replication =
                   new Replication(
                       bus,

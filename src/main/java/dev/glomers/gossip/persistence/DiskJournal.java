@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
+import org.jboss.logging.Logger;
 
 /**
  * A write-ahead log on the local disk that holds all of a node's arrivals, in arrival order.
@@ -41,6 +42,8 @@ import java.util.function.LongUnaryOperator;
  * count entries: an item, a stability notice and a start marker are one entry each.
  */
 public final class DiskJournal implements Persister {
+  private static final Logger LOG = Logger.getLogger(DiskJournal.class);
+
   /** A journal with at most this many entries is not worth compacting. */
   private static final int MIN_COMPACTION_THRESHOLD = 4096;
 
@@ -192,6 +195,7 @@ public final class DiskJournal implements Persister {
           if (compacts) {
             size = Extent.totalSize(records);
             compactionThreshold = thresholdFor(size);
+            LOG.debugf("%s compacted its journal to %d entries", incarnation, size);
           } else {
             size += Extent.totalSize(records);
           }
