@@ -26,9 +26,9 @@ import java.util.Optional;
  *
  * <h2>Algorithm</h2>
  *
- * <p>The store is a replicated state machine. Every request, including a read, becomes a command in
- * the Raft log of {@link Consensus}, and all nodes apply the commands in log order. The node that
- * received a request replies when it has applied the command.
+ * <p>The store is a replicated state machine. Every request, including a read, becomes a command of
+ * {@link Consensus}. The leader runs the command, and all nodes apply its changes in log order. The
+ * node that received a request replies when it has applied these changes.
  *
  * <h2>Guarantees</h2>
  *
@@ -68,9 +68,9 @@ public final class LinKv implements Challenge {
   record CasOk() {}
 
   /**
-   * A read, write or compare-and-set request as it is stored in the Raft log. The log omits the
-   * message type: a write has a {@code value}, a compare-and-set has {@code from} and {@code to},
-   * and a read has only a key.
+   * A read, write or compare-and-set request as the leader receives it. A command omits the message
+   * type: a write has a {@code value}, a compare-and-set has {@code from} and {@code to}, and a
+   * read has only a key.
    */
   private record Command(Json key, Optional<Json> value, Optional<Json> from, Optional<Json> to) {}
 

@@ -24,8 +24,8 @@ import java.util.Map;
  *
  * <h2>Algorithm</h2>
  *
- * <p>Each transaction, even a read-only one, becomes a single command in the Raft log of {@link
- * Consensus}. All nodes apply the commands in log order, one whole transaction at a time.
+ * <p>Each transaction, even a read-only one, becomes a single command of {@link Consensus}. The
+ * leader runs one whole transaction at a time, and all nodes apply the changes in log order.
  *
  * <h2>Guarantees</h2>
  *
@@ -40,6 +40,8 @@ import java.util.Map;
  * completes at most one transaction in an interval at a follower, and n - 1 transactions at the
  * leader. With four clients on each of three nodes, a transaction therefore costs at least 0.25
  * messages, however long the interval is.
+ *
+ * <p>The log entry of an append holds the key's whole list, so its size grows with that list.
  */
 @Singleton
 @Named("list-append")
@@ -73,7 +75,7 @@ public final class ListAppend implements Challenge {
   /** The list of one key, in the form in which the state machine and its snapshots store it. */
   private record StoredList(List<Json> items) {}
 
-  /** Runs a committed transaction, and returns its operations with the results of the reads. */
+  /** Runs a transaction, and returns its operations with the results of the reads. */
   private static TxnOk apply(Map<Json, Json> lists, Json command) {
     List<MicroOperation> results = new ArrayList<>();
     for (MicroOperation operation : command.as(Txn.class).txn()) {

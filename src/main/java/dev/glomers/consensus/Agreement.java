@@ -1,35 +1,37 @@
 package dev.glomers.consensus;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.runtime.watchdog.ApplyError;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One node's replica of a Raft state machine (§2), through which a challenge submits commands. All
- * nodes apply all submitted commands in the same order. {@link Consensus#start} creates the
- * replica.
+ * One node's replica of a Raft state machine (§2), through which a challenge submits commands. The
+ * leader runs each command, and all nodes apply the commands' changes in the same order. {@link
+ * Consensus#start} creates the replica.
  *
  * <p>A command that is submitted at this node is first <i>queued</i>. It becomes <i>proposed</i>
- * when it is handed to a leader, and from then on may be in some node's log. Once the command is
- * committed, this node applies it and completes its result.
+ * when it is handed to a leader, and from then on its changes may be in some node's log. Once the
+ * changes are committed, this node applies them and completes the command's result.
  *
  * @param <R> the type of a command's result
  */
 public final class Agreement<R> {
-  /** A snapshot is due once the commands after the last one are this many times its size. */
+  /** A snapshot is due once the entries after the last one are this many times its size. */
   private static final long SNAPSHOT_EXPANSION_FACTOR = 2;
 
   private final Machine<R> machine;
@@ -39,7 +41,7 @@ public final class Agreement<R> {
   /** The ID of this node's current client session. No other session ever has the same ID. */
   private String session;
 
-  /** No snapshot is taken until the commands after the last one exceed this size, in bytes. */
+  /** No snapshot is taken until the entries after the last one exceed this size, in bytes. */
   private final long minBytesBetweenSnapshots;
 
   /** Notifies the Raft server that a newly submitted command is waiting to be proposed. */
@@ -62,8 +64,11 @@ public final class Agreement<R> {
   /** The submitted commands that have not been handed to any leader yet, oldest first. */
   private final Queue<Submission<R>> queued = new ArrayDeque<>();
 
-  /** The commands that have been handed to a leader and have not been applied yet, oldest first. */
-  private final Queue<Submission<R>> proposed = new ArrayDeque<>();
+  /** The commands that have been handed to a leader and not applied yet, by serial number. */
+  private final Map<Long, Submission<R>> proposed = new LinkedHashMap<>();
+
+  /** Whether a handler is running, in which case the log must not change. */
+  private boolean isExecuting;
 
   /** The serial number of the last applied command of this node's session, or 0 if none is. */
   private long lastAppliedSerialNumber;
@@ -74,11 +79,24 @@ public final class Agreement<R> {
    */
   private Snapshot latestSnapshot = Snapshot.EMPTY;
 
-  /** The total size, in bytes, of the commands that were applied after the latest snapshot. */
+  /** The total size, in bytes, of the entries that were applied after the latest snapshot. */
   private long bytesSinceSnapshot;
 
   /** A command that was submitted at this node, and the future that receives its result. */
-  private record Submission<R>(Json command, CompletableFuture<R> result) {
+  private static final class Submission<R> {
+    final Json command;
+    final CompletableFuture<R> result = new NonBlockingFuture<>();
+
+    /** The outcome of the command when this node last ran it as the leader, if it has done so. */
+    @Nullable Execution<R> execution;
+
+    /** The term of the entry that holds the changes of {@link #execution}. */
+    long executionTerm;
+
+    Submission(Json command) {
+      this.command = command;
+    }
+
     void fail(ErrorCode code, String message) {
       result.completeExceptionally(new RpcException(code, message));
     }
@@ -111,14 +129,19 @@ public final class Agreement<R> {
    *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, with {@link
    *     ErrorCode#CRASH} if the command may still be applied but this node cannot write its journal
    *     or has rolled back its earlier commands, or with {@link ErrorCode#TIMEOUT} if the command
-   *     was applied but its result is unknown
+   *     was applied but its result is unknown. It also fails if the leader's handler disagrees with
+   *     this node's, and that error is definite only if the state is unchanged
    */
   public CompletionStage<R> submit(Object command) {
     return enqueue(encode(command));
   }
 
-  /** Refuses a command that does not read back, because it would stop every node. */
+  /** Refuses a command that does not read back, because no leader could run it. */
   private Json encode(Object command) {
+    if (isExecuting) {
+      throw new IllegalStateException(
+          "a state machine's handler cannot submit a command; use the stage that submit returns");
+    }
     Json encoded = Json.ofPayload(machine.encoder().apply(command));
     try {
       var unused = machine.decoder().apply(encoded);
@@ -131,33 +154,11 @@ public final class Agreement<R> {
     return encoded;
   }
 
-  /** Stops the node before it changes its journal, if it cannot decode a recovered command. */
-  void requireDecodableLog() {
-    for (LogEntry entry : state.entriesFrom(state.snapshot().lastIncludedIndex() + 1)) {
-      if (!entry.isNoOp()) {
-        var unused = decode(entry.command());
-      }
-    }
-  }
-
-  private Function<Map<Json, Json>, R> decode(Json command) {
-    try {
-      return machine.decoder().apply(command);
-    } catch (RuntimeException e) {
-      throw ApplyError.stopNode(
-          "the command",
-          command,
-          e,
-          "Give the bean a record that reads this command: restore the old record, or upgrade this"
-              + " node. A new component must be Optional.");
-    }
-  }
-
   private CompletionStage<R> enqueue(Json command) {
-    Submission<R> submission = new Submission<>(command, new NonBlockingFuture<>());
+    Submission<R> submission = new Submission<>(command);
     queued.add(submission);
     onSubmit.run();
-    return submission.result();
+    return submission.result;
   }
 
   /**
@@ -189,12 +190,14 @@ public final class Agreement<R> {
    * does not contain. These commands can no longer be rejected, because a leader may append them.
    */
   Proposal prepareProposal() {
-    proposed.addAll(queued);
-    queued.clear();
+    while (!queued.isEmpty()) {
+      proposed.put(lastAppliedSerialNumber + proposed.size() + 1, queued.remove());
+    }
     long lastLogged = state.lastSerialNumber(session);
-    long loggedButNotApplied = lastLogged - lastAppliedSerialNumber;
-    List<Json> commands =
-        proposed.stream().skip(loggedButNotApplied).map(Submission::command).toList();
+    List<Json> commands = new ArrayList<>();
+    for (long number = lastLogged + 1; number <= lastSubmittedSerialNumber(); number++) {
+      commands.add(requireNonNull(proposed.get(number)).command);
+    }
     return new Proposal(session, lastLogged, commands);
   }
 
@@ -212,7 +215,52 @@ public final class Agreement<R> {
    */
   void failPendingCommands(String reason) {
     rejectQueuedCommands(reason);
-    List.copyOf(proposed).forEach(submission -> submission.fail(ErrorCode.CRASH, reason));
+    List.copyOf(proposed.values()).forEach(submission -> submission.fail(ErrorCode.CRASH, reason));
+  }
+
+  /** Returns a copy of the state after the last committed entry. */
+  Map<Json, Json> copyOfState() {
+    return new LinkedHashMap<>(machineState);
+  }
+
+  /** Returns a copy of the state after the last entry of the log, whether committed or not. */
+  Map<Json, Json> stateAtEndOfLog() {
+    Map<Json, Json> latestState = copyOfState();
+    for (LogEntry entry : state.entriesFrom(commitIndex + 1)) {
+      changesOf(entry, latestState).applyTo(latestState);
+    }
+    return latestState;
+  }
+
+  private Changes changesOf(LogEntry entry, Map<Json, Json> stateBefore) {
+    return entry.version().isPresent()
+        ? entry.content().as(Changes.class)
+        : OldEntries.changesOf(entry, machine, stateBefore);
+  }
+
+  /** Runs a command at the leader, and returns its changes without applying them. */
+  Changes executeAsLeader(
+      String proposer, long serialNumber, Json command, Map<Json, Json> latestState) {
+    Execution<R> execution = execute(command, latestState);
+    if (proposer.equals(session)) {
+      Submission<R> own = requireNonNull(proposed.get(serialNumber));
+      own.execution = execution;
+      own.executionTerm = state.currentTerm();
+    }
+    return execution.changes();
+  }
+
+  private Execution<R> execute(Json command, Map<Json, Json> stateBefore) {
+    Draft draft = new Draft(stateBefore);
+    isExecuting = true;
+    try {
+      return Execution.of(machine, command, draft);
+    } finally {
+      isExecuting = false;
+      // A result may hold a view of the map, such as its key set. The result is handed out just
+      // after its entry has been applied, and the view must then show the state of that moment.
+      draft.resetTo(machineState);
+    }
   }
 
   /**
@@ -241,31 +289,38 @@ public final class Agreement<R> {
   }
 
   private void applyNextEntry() {
+    if (OldEntries.endAt(state, commitIndex)) {
+      takeSnapshot();
+      discardLogUpToLatestSnapshot();
+      state.whenDurable(() -> {});
+    }
     LogEntry entry = state.entry(commitIndex + 1);
-    // Decoding comes first, so that no snapshot can cover a command that has stopped the node.
-    Function<Map<Json, Json>, R> command = entry.isNoOp() ? null : decode(entry.command());
-    commitIndex++;
-    bytesSinceSnapshot += entry.command().length();
-    if (command == null) {
+    Changes changes = changesOf(entry, machineState);
+    if (!entry.session().equals(session)) {
+      apply(entry, changes);
       return;
     }
-    // Only the node that proposed a command has a client waiting for the result.
-    CompletableFuture<R> result =
-        entry.session().equals(session)
-            ? removeOldestProposed().result()
-            : new NonBlockingFuture<>();
-    try {
-      result.complete(command.apply(machineState));
-    } catch (RuntimeException e) {
-      // The machine is deterministic, so even after a bug all nodes continue from the same state.
-      result.completeExceptionally(e);
-    }
+    // Only the node that proposed a command has a client waiting for the result. Unless this node
+    // has created the entry, it runs the command now, on the same state as the leader did.
+    Submission<R> own = removeOldestProposed();
+    Execution<R> execution =
+        own.execution != null && own.executionTerm == entry.term()
+            ? own.execution
+            : execute(own.command, machineState);
+    apply(entry, changes);
+    execution.complete(own.result, changes);
+  }
+
+  private void apply(LogEntry entry, Changes changes) {
+    changes.applyTo(machineState);
+    commitIndex++;
+    bytesSinceSnapshot += entry.content().length();
   }
 
   /** Removes the submission that is next to be applied. A session's commands apply in order. */
   private Submission<R> removeOldestProposed() {
     lastAppliedSerialNumber++;
-    return proposed.remove();
+    return requireNonNull(proposed.remove(lastAppliedSerialNumber));
   }
 
   /** Takes a snapshot if the log has grown enough since the last one (§7; dissertation, 5.1.2). */
@@ -276,9 +331,18 @@ public final class Agreement<R> {
     if (bytesSinceSnapshot > threshold) {
       // Truncate only up to the previous snapshot. A follower that lags a little can then still
       // catch up from the log.
-      state.replaceLog(latestSnapshot, state.entriesFrom(latestSnapshot.lastIncludedIndex() + 1));
-      setLatestSnapshot(state.createSnapshot(commitIndex, machineState));
+      discardLogUpToLatestSnapshot();
+      takeSnapshot();
     }
+  }
+
+  private void discardLogUpToLatestSnapshot() {
+    state.replaceLog(latestSnapshot, state.entriesFrom(latestSnapshot.lastIncludedIndex() + 1));
+  }
+
+  private void takeSnapshot() {
+    setLatestSnapshot(state.createSnapshot(commitIndex, machineState));
+    Consensus.LOG.debugf("took a snapshot at log index %s", commitIndex);
   }
 
   /** Resets the state machine to the snapshot that precedes the log (§7). */
@@ -302,7 +366,7 @@ public final class Agreement<R> {
 
   /** Abandons a session whose applied commands are lost, because no leader could continue it. */
   private void replaceSession() {
-    List<Submission<R>> abandoned = List.copyOf(proposed);
+    List<Submission<R>> abandoned = List.copyOf(proposed.values());
     proposed.clear();
     session += "+";
     lastAppliedSerialNumber = 0;

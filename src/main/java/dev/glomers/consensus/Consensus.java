@@ -5,9 +5,8 @@ import dev.glomers.consensus.Messages.AppendEntries;
 import dev.glomers.consensus.Messages.Appended;
 import dev.glomers.consensus.Messages.RequestVote;
 import dev.glomers.consensus.Messages.Vote;
+import dev.glomers.consensus.PersistentState.JournalRecord;
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.RpcException;
-import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Durability;
@@ -25,10 +24,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import org.jboss.logging.Logger;
 
 /**
  * The Raft consensus algorithm, as a service that a challenge injects to run a replicated state
- * machine. All nodes apply the same commands in the same order, and make progress as long as a
+ * machine. All nodes apply the same changes in the same order, and make progress as long as a
  * majority of them can communicate.
  *
  * <pre>{@code
@@ -46,12 +46,23 @@ import java.util.function.BiFunction;
  *   <li>{@link Raft} is one server. It runs elections, for which {@link Terms} chooses the term and
  *       {@link VoteTally} counts the votes.
  *   <li>{@link Leader} and {@link Follower} are the two sides of log replication.
- *   <li>{@link Agreement} accepts commands, applies the committed ones to a {@link Machine}, and
- *       takes snapshots.
+ *   <li>{@link Agreement} accepts commands, applies the committed {@link Changes}, and takes
+ *       snapshots.
+ *   <li>{@link Execution} runs one command of a {@link Machine} on a {@link Draft} of the state.
  *   <li>{@link TimingPolicy} and {@link ActiveClients} decide when messages are sent, and {@link
  *       MessageLimits} bounds their size.
  *   <li>{@link SafetyInvariants} lets the simulator check the safety properties of figure 3.
  * </ul>
+ *
+ * <h2>The log holds changes</h2>
+ *
+ * <p>Unlike in the paper, an entry holds no command. The leader runs a command on the state at the
+ * end of its log, and appends the keys that the command has written and removed, as ZooKeeper and
+ * CockroachDB do. Followers and restarted nodes only apply these changes, so a new version of a
+ * handler cannot give an earlier command another effect. A command that throws has no changes.
+ *
+ * <p>The node that received a command computes the result with its own handler, from the same state
+ * as the leader. If the two handlers make different changes, the command fails with an error.
  *
  * <h2>Batching</h2>
  *
@@ -88,7 +99,7 @@ import java.util.function.BiFunction;
  * </ol>
  *
  * <p>Unlike in the dissertation, the state machine does not have to store results. The node that
- * proposed a command applies the command itself, and is the only node that knows the client. If
+ * proposed a command computes the result itself, and is the only node that knows the client. If
  * that node receives a snapshot instead of the entry, it reports that the result is unknown.
  *
  * <p>A node rejects a command with a definite error only if it has never sent the command to
@@ -110,6 +121,8 @@ import java.util.function.BiFunction;
  */
 @Singleton
 public final class Consensus {
+  static final Logger LOG = Logger.getLogger(Consensus.class);
+
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final Provider<Storage> storage;
@@ -135,15 +148,13 @@ public final class Consensus {
    * Starts this node's replica of a state machine (§2). Every node must start the same machine.
    *
    * <p>The function receives only the JSON of a submitted record's components, without the record's
-   * type. Prefer a {@link StateMachine}: the engine cannot tell whether a function has refused a
-   * command, or can no longer decode it.
+   * type. A {@link StateMachine} keeps the type, and decodes the command.
    *
    * @param <R> the type of a command's result
-   * @param machine applies a command (its second argument) to the state (its first argument), and
-   *     returns the result. It may modify the state, and must be deterministic: it may depend on
-   *     nothing but its arguments. It may throw an {@link RpcException} as the command's result, in
-   *     which case the error code must be definite and the state must be unchanged. Any other
-   *     exception fails only that command, and the changes that the command has made remain
+   * @param machine runs a command (its second argument) on the state (its first argument), and
+   *     returns the result. It may modify the state, which holds no null, and must have no other
+   *     effect. It runs at the leader and at the submitting node, and must make the same changes at
+   *     both. If it throws, the state stays unchanged, and the exception is the command's result
    * @return the handle through which this node submits commands
    */
   public <R> Agreement<R> start(
@@ -179,11 +190,6 @@ public final class Consensus {
     return startReplica(cluster, on, clientTimeout, machine.toMachine());
   }
 
-  /** The outline of the records that {@link PersistentState} writes. */
-  private record JournalRecordShape(
-      long currentTerm, String votedFor, Json snapshot, long firstIndex, Json entries)
-      implements Tuple {}
-
   private <R> Agreement<R> startReplica(
       Cluster cluster, Handlers on, Duration clientTimeout, Machine<R> machine) {
     Storage journal =
@@ -195,8 +201,7 @@ public final class Consensus {
     if (journal != null) {
       storage
           .get()
-          .requireSameDurability(
-              cluster.self(), "raft", config.durability(), JournalRecordShape.class);
+          .requireSameDurability(cluster.self(), "raft", config.durability(), JournalRecord.class);
     }
     PersistentState state = new PersistentState(journal, scheduler);
     ActiveClients clients = new ActiveClients(scheduler);
@@ -238,7 +243,10 @@ public final class Consensus {
     // The start is deferred, because a node must reply to init before it sends anything.
     CompletionStage<Void> restored = Deferred.start(scheduler, () -> state.recover(cluster.self()));
     Deferred.forward(
-        restored.thenRun(agreement::requireDecodableLog).thenApply(unused -> raft), recovered);
+        restored
+            .thenRun(() -> OldEntries.requireDecodable(machine, state))
+            .thenApply(unused -> raft),
+        recovered);
     return agreement;
   }
 }

@@ -30,7 +30,7 @@ public interface ConsensusConfig {
   Duration shortInterval();
 
   /**
-   * The total size of commands, in bytes, that a node must have applied since its last snapshot
+   * The total size of log entries, in bytes, that a node must have applied since its last snapshot
    * before it takes another snapshot.
    *
    * <p>If twice the size of the last snapshot is more, that size applies instead.

@@ -117,6 +117,7 @@ final class Follower {
     if (!state.containsEntry(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm())) {
       state.replaceLog(snapshot, List.of());
       agreement.restoreFromSnapshot();
+      Consensus.LOG.debugf("installed a snapshot up to log index %s", agreement.commitIndex());
     }
   }
 

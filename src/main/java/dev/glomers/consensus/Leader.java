@@ -10,17 +10,20 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.support.text.Notice;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.function.ToLongFunction;
 
 /**
- * The leader's side of Raft's log replication (§5.3), for one term. The leader appends commands to
- * its log, sends them to the followers, and commits the entries that a quorum has persisted.
+ * The leader's side of Raft's log replication (§5.3), for one term. The leader runs commands,
+ * appends their changes to its log, sends the entries to the followers, and commits the entries
+ * that a quorum has persisted.
  *
  * <p>One message carries all entries since the previous message (batching), and the leader does not
  * wait for the previous message to be acknowledged (pipelining; dissertation, 10.2). A backlog that
@@ -48,12 +51,33 @@ final class Leader {
    */
   private static final int MAX_REPEATED_ENTRIES = 32;
 
+  /**
+   * The size of the entries after which the leader stops running one node's commands, until the log
+   * has caught up. Changes can be far larger than commands, so a backlog must wait as commands.
+   */
+  private static final long WINDOW_BYTES = 4L * MessageLimits.MAX_BATCH_BYTES;
+
+  /** The number of commands that a leader shows. The visualizer remembers the earlier commands. */
+  private static final int MAX_SHOWN_COMMANDS = 32;
+
   private final Raft raft;
   private final PersistentState state;
   private final Agreement<?> agreement;
   private final TimingPolicy timing;
   private final Scheduler scheduler;
   private final Map<String, Progress> followers = new LinkedHashMap<>();
+
+  /** The state after the last entry of the log, committed or not. The next command runs on it. */
+  private final Map<Json, Json> latestState;
+
+  /** The commands of the last entries of the log, oldest first. Only the visualizer needs them. */
+  private final Queue<Json> latestCommands = new ArrayDeque<>();
+
+  /** The size of the entries of this node's own commands after {@link #windowEndIndex}. */
+  private long windowBytes;
+
+  /** The end of the last full window. This node's own commands wait until it is committed. */
+  private long windowEndIndex;
 
   /** The index up to which the leader's own log is durable. It is the leader's own matchIndex. */
   private long durableIndex;
@@ -120,6 +144,7 @@ final class Leader {
     agreement = raft.agreement;
     timing = raft.timing;
     scheduler = raft.scheduler;
+    latestState = agreement.stateAtEndOfLog();
 
     Duration now = scheduler.now();
     List<String> peers = raft.cluster.peers();
@@ -137,13 +162,20 @@ final class Leader {
    * learns which earlier entries are committed only by committing an entry of its own term (§8).
    */
   void start() {
-    append(new Proposal(NO_OP_SESSION, state.lastSerialNumber(NO_OP_SESSION), List.of(Json.NULL)));
+    appendEntry(NO_OP_SESSION, state.lastSerialNumber(NO_OP_SESSION) + 1, Changes.NONE);
     appendOwnCommands();
   }
 
   /** Appends and replicates the commands that this node's own clients have submitted. */
   void appendOwnCommands() {
-    append(agreement.prepareProposal());
+    if (agreement.commitIndex() < windowEndIndex) {
+      return;
+    }
+    windowBytes += append(agreement.prepareProposal());
+    if (windowBytes >= WINDOW_BYTES) {
+      windowBytes = 0;
+      windowEndIndex = state.lastLogIndex();
+    }
     awaitedIndex = state.lastLogIndex();
     persistAndReplicate();
   }
@@ -163,19 +195,49 @@ final class Leader {
   }
 
   /**
-   * Appends the proposed commands that continue their session's sequence in the log, and ignores
-   * the others. Each command thus enters the log once and in order (dissertation, 6.3).
+   * Runs and appends the proposed commands that continue their session's sequence in the log, and
+   * ignores the others. Each command thus enters the log once and in order (dissertation, 6.3).
+   *
+   * @return the size of the new entries. Once it fills a window, the remaining commands are ignored
+   *     too, and their node proposes them again
    */
-  private void append(Proposal proposal) {
+  private long append(Proposal proposal) {
     String session = proposal.session();
     long serialNumber = proposal.prevSerialNumber();
+    long bytes = 0;
     for (Json command : proposal.commands()) {
       serialNumber++;
-      if (serialNumber == state.lastSerialNumber(session) + 1) {
-        LogEntry entry = new LogEntry(state.currentTerm(), session, serialNumber, command);
-        state.appendAt(state.lastLogIndex() + 1, entry);
+      if (bytes < WINDOW_BYTES && serialNumber == state.lastSerialNumber(session) + 1) {
+        Changes changes = agreement.executeAsLeader(session, serialNumber, command, latestState);
+        LogEntry entry = appendEntry(session, serialNumber, changes);
+        bytes += entry.content().length() + MessageLimits.ENTRY_OVERHEAD_BYTES;
+        latestCommands.add(command);
+        if (latestCommands.size() > MAX_SHOWN_COMMANDS) {
+          latestCommands.remove();
+        }
       }
     }
+    return bytes;
+  }
+
+  private LogEntry appendEntry(String session, long serialNumber, Changes changes) {
+    LogEntry entry = LogEntry.of(state.currentTerm(), session, serialNumber, changes);
+    state.appendAt(state.lastLogIndex() + 1, entry);
+    changes.applyTo(latestState);
+    return entry;
+  }
+
+  /** Returns the JSON text of this term's last commands, by log index. The no-op's text is "". */
+  Map<String, String> latestCommandsByIndex() {
+    Map<String, String> commands = new LinkedHashMap<>();
+    long index = state.lastLogIndex() - latestCommands.size();
+    if (latestCommands.size() < MAX_SHOWN_COMMANDS) {
+      commands.put(Long.toString(index), "");
+    }
+    for (Json command : latestCommands) {
+      commands.put(Long.toString(++index), command.toString());
+    }
+    return commands;
   }
 
   private void persistAndReplicate() {
@@ -248,6 +310,9 @@ final class Leader {
 
   private void commitAndScheduleSend() {
     agreement.commitUpTo(commitIndexGiven(follower -> follower.matchIndex), discardableIndex());
+    if (agreement.hasCommandsToPropose()) {
+      appendOwnCommands();
+    }
     scheduleNextSend();
   }
 

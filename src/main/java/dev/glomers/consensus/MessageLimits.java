@@ -6,23 +6,23 @@ import java.util.function.Function;
 
 /** Bounds the size of Raft's messages, because a node reads no line above 64 MiB. */
 final class MessageLimits {
-  /** The size of a batch of commands. Only a batch with a single command may be larger. */
+  /** The size of a batch of commands or entries. Only a batch with a single item may be larger. */
   static final int MAX_BATCH_BYTES = 1 << 20;
 
   /** The size of the largest state machine that a leader can send as a snapshot. */
   static final int MAX_SNAPSHOT_BYTES = 63 << 20;
 
-  /** An allowance for the term, the session and the serial number that accompany a command. */
-  private static final int ENTRY_OVERHEAD_BYTES = 80;
+  /** An allowance for the term, the session and the serial number of an entry. */
+  static final int ENTRY_OVERHEAD_BYTES = 80;
 
   private MessageLimits() {}
 
   /** Returns the longest prefix that fits into a batch, but at least the first item. */
-  static <T> List<T> firstBatch(List<T> items, Function<T, Json> commandOf) {
+  static <T> List<T> firstBatch(List<T> items, Function<T, Json> contentOf) {
     long bytes = 0;
     int count = 0;
     for (T item : items) {
-      bytes += commandOf.apply(item).length() + ENTRY_OVERHEAD_BYTES;
+      bytes += contentOf.apply(item).length() + ENTRY_OVERHEAD_BYTES;
       if (count > 0 && bytes > MAX_BATCH_BYTES) {
         break;
       }

@@ -5,11 +5,14 @@ import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.GroupCommit;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,12 @@ final class PersistentState {
   /** The session of the no-op entry that a leader appends at the start of its term. */
   static final String NO_OP_SESSION = "";
 
+  /**
+   * The version of the journal's records and of the log's entries. Version 1 lacks this element,
+   * and its readers refuse a tuple that has it. They therefore never take changes for a command.
+   */
+  private static final Optional<Integer> VERSION = Optional.of(2);
+
   /** The disk that holds the journal, or null if the state is kept in memory only. */
   private final @Nullable Storage storage;
 
@@ -43,6 +52,9 @@ final class PersistentState {
   /** The log entries that follow the snapshot, in the order of their indices. */
   private final List<LogEntry> log = new ArrayList<>();
 
+  /** For each session, the serial number of its last entry in the log or the snapshot. */
+  private final Map<String, Long> lastSerialNumbers = new HashMap<>();
+
   /** Whether the term, the vote or an entry has changed since the last write to the journal. */
   private boolean hasUnwrittenChanges;
 
@@ -55,14 +67,23 @@ final class PersistentState {
   private boolean hasDeletedConflictingEntries;
 
   /**
-   * An entry of the Raft log: a client's command, or the no-op with which a leader begins its term.
+   * An entry of the Raft log: the changes of a client's command, or the no-op with which a leader
+   * begins its term.
    *
    * @param term the term of the leader that created the entry
    * @param session identifies the client session of the node that received the command from a
    *     client
    * @param serialNumber the position of the command among its session's commands, from 1
+   * @param content the JSON of the {@link Changes}, or the command of one of the {@link OldEntries}
+   * @param version {@link #VERSION}, or absent in an old entry
    */
-  record LogEntry(long term, String session, long serialNumber, Json command) implements Tuple {
+  record LogEntry(
+      long term, String session, long serialNumber, Json content, Optional<Integer> version)
+      implements Tuple {
+    static LogEntry of(long term, String session, long serialNumber, Changes changes) {
+      return new LogEntry(term, session, serialNumber, Json.of(changes), VERSION);
+    }
+
     boolean isNoOp() {
       return session.equals(NO_OP_SESSION);
     }
@@ -97,20 +118,22 @@ final class PersistentState {
   /** A state machine's map as a list of pairs, because its keys need not be strings. */
   private record SnapshotData(List<KeyValue> pairs) {}
 
-  private record KeyValue(Json key, Json value) implements Tuple {}
+  record KeyValue(Json key, Json value) implements Tuple {}
 
   /**
    * One record of the journal. Recovery replays the records in order.
    *
    * @param snapshot a snapshot that replaces the whole log; empty in most records
    * @param entries the entries that replace the log from {@code firstIndex} on
+   * @param version {@link #VERSION}, or absent in version 1
    */
-  private record JournalRecord(
+  record JournalRecord(
       long currentTerm,
       String votedFor,
       List<Snapshot> snapshot,
       long firstIndex,
-      List<LogEntry> entries)
+      List<LogEntry> entries,
+      Optional<Integer> version)
       implements Tuple {}
 
   PersistentState(@Nullable Storage storage, Scheduler scheduler) {
@@ -129,6 +152,9 @@ final class PersistentState {
   }
 
   private void replay(JournalRecord record) {
+    if (record.version().isPresent() && !record.version().equals(VERSION)) {
+      throw new StorageException("a later release of Glomers has written this node's Raft journal");
+    }
     currentTerm = record.currentTerm();
     votedFor = record.votedFor();
     record.snapshot().forEach(recovered -> replaceLog(recovered, List.of()));
@@ -171,7 +197,7 @@ final class PersistentState {
 
   private JournalRecord journalRecord(List<Snapshot> newSnapshot, long firstIndex) {
     return new JournalRecord(
-        currentTerm, votedFor, newSnapshot, firstIndex, entriesFrom(firstIndex));
+        currentTerm, votedFor, newSnapshot, firstIndex, entriesFrom(firstIndex), VERSION);
   }
 
   private void markAllWritten() {
@@ -227,7 +253,7 @@ final class PersistentState {
   /** Returns as many entries from an index on as fit into one message. */
   List<LogEntry> batchFrom(long index) {
     return MessageLimits.firstBatch(
-        log.subList(listPosition(index), log.size()), LogEntry::command);
+        log.subList(listPosition(index), log.size()), LogEntry::content);
   }
 
   /** Converts a Raft log index to a position in the list of entries that follow the snapshot. */
@@ -263,8 +289,16 @@ final class PersistentState {
   }
 
   private void overwriteFrom(long index, List<LogEntry> entries) {
-    log.subList(listPosition(index), log.size()).clear();
-    log.addAll(entries);
+    List<LogEntry> deleted = log.subList(listPosition(index), log.size());
+    for (LogEntry entry : deleted) {
+      // A session's serial numbers have no gaps, so its first deleted entry gives the new number.
+      lastSerialNumbers.merge(entry.session(), entry.serialNumber() - 1, Math::min);
+    }
+    deleted.clear();
+    for (LogEntry entry : entries) {
+      log.add(entry);
+      lastSerialNumbers.put(entry.session(), entry.serialNumber());
+    }
   }
 
   /** Returns whether a leader's entry has replaced entries of this log since the node started. */
@@ -277,12 +311,7 @@ final class PersistentState {
    * is none. All earlier commands of the session precede that command.
    */
   long lastSerialNumber(String session) {
-    for (int i = log.size() - 1; i >= 0; i--) {
-      if (log.get(i).session().equals(session)) {
-        return log.get(i).serialNumber();
-      }
-    }
-    return snapshot.lastSerialNumbers().getOrDefault(session, 0L);
+    return lastSerialNumbers.getOrDefault(session, 0L);
   }
 
   /** Returns, for each session, the serial number of its last command at or before a log index. */
@@ -310,7 +339,9 @@ final class PersistentState {
   void replaceLog(Snapshot newSnapshot, List<LogEntry> followingEntries) {
     snapshot = newSnapshot;
     log.clear();
-    log.addAll(followingEntries);
+    lastSerialNumbers.clear();
+    lastSerialNumbers.putAll(newSnapshot.lastSerialNumbers());
+    overwriteFrom(lastLogIndex() + 1, followingEntries);
     mustRewriteJournal = true;
   }
 }

@@ -15,6 +15,7 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.support.text.Notice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +103,11 @@ final class Raft {
    */
   void start() {
     agreement.restoreFromSnapshot();
+    if (state.currentTerm() > 0) {
+      Consensus.LOG.debugf(
+          "recovered term %s, a snapshot up to index %s and a log up to index %s",
+          round(), agreement.commitIndex(), state.lastLogIndex());
+    }
     resetElectionTimer();
     scheduler.every(timing.maxHeartbeatInterval(), this::tick);
     state.onRetryFailure(() -> agreement.failPendingCommands(state.writeFailure()));
@@ -248,6 +254,7 @@ final class Raft {
     tally.recordLeaderFound();
     timer.cancel();
     finishRecovery();
+    Consensus.LOG.debugf("became the leader in term %s", round());
     leader = new Leader(this);
     leader.start();
   }
@@ -333,6 +340,7 @@ final class Raft {
     tally.recordLeaderFound();
     resetElectionTimer();
     if (follower == null) {
+      Consensus.LOG.debugf("follows the leader %s in term %s", sender, round());
       follower = new Follower(this, sender);
     }
     follower.onAppendEntries(message);
@@ -393,6 +401,11 @@ final class Raft {
     }
   }
 
+  /** Returns the current term as people see it, without its random digits. */
+  long round() {
+    return Terms.roundOf(state.currentTerm());
+  }
+
   /** Returns the number of servers that form a majority of the cluster. */
   int quorumSize() {
     return cluster.size() / 2 + 1;
@@ -418,6 +431,10 @@ final class Raft {
             action.run();
           }
         });
+  }
+
+  Optional<Leader> leader() {
+    return Optional.ofNullable(leader);
   }
 
   boolean isLeader() {

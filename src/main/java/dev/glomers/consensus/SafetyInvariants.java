@@ -12,9 +12,6 @@ import java.util.Map;
  * checks across all servers after every event. It also describes the server to the visualizer.
  */
 final class SafetyInvariants implements Observed {
-  /** The number of commands that a leader shows. The visualizer remembers the earlier commands. */
-  private static final int MAX_SHOWN_COMMANDS = 32;
-
   private final Raft raft;
   private final PersistentState state;
 
@@ -93,20 +90,18 @@ final class SafetyInvariants implements Observed {
     summary.put("committed", agreement.commitIndex());
     summary.put("log", state.lastLogIndex());
     summary.put("keys", agreement.keyCount());
-    summary.put("term", Terms.roundOf(state.currentTerm()));
+    summary.put("term", raft.round());
     summary.put("role", describeRole());
     // The visualizer uses "has" and "added" to trace a client's command from node to node.
     Map<String, Long> loggedSerialNumbers = state.lastSerialNumbersAt(state.lastLogIndex());
     loggedSerialNumbers.remove(PersistentState.NO_OP_SESSION);
     summary.put("has", loggedSerialNumbers);
     summary.put("added", List.of(agreement.session(), agreement.lastSubmittedSerialNumber()));
-    // The visualizer draws the log from the remaining entries. Only a leader creates log entries,
-    // so only a leader has to show their commands.
+    // The visualizer draws the log from the remaining entries. An entry holds no command, so
+    // only the leader that created an entry can show its command.
     summary.put("snapshot", state.snapshot().lastIncludedIndex());
     summary.put("termStarts", firstIndexByRound());
-    if (raft.isLeader()) {
-      summary.put("commands", latestCommandsByIndex());
-    }
+    raft.leader().ifPresent(leader -> summary.put("commands", leader.latestCommandsByIndex()));
     return summary;
   }
 
@@ -118,18 +113,6 @@ final class SafetyInvariants implements Observed {
       firstIndices.putIfAbsent(Long.toString(Terms.roundOf(state.termAt(index))), index);
     }
     return firstIndices;
-  }
-
-  /** Returns the JSON text of the commands at the end of the log. A no-op has the text "". */
-  private Map<String, String> latestCommandsByIndex() {
-    Map<String, String> commands = new LinkedHashMap<>();
-    long omitted =
-        Math.max(state.snapshot().lastIncludedIndex(), state.lastLogIndex() - MAX_SHOWN_COMMANDS);
-    for (long index = omitted + 1; index <= state.lastLogIndex(); index++) {
-      LogEntry entry = state.entry(index);
-      commands.put(Long.toString(index), entry.isNoOp() ? "" : entry.command().toString());
-    }
-    return commands;
   }
 
   /** Returns the server's role in the wording that the visualizer's scripts match. */

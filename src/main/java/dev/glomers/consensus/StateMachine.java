@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
  * on.request(Release.class, raft::submitFor);
  * }</pre>
  *
- * <p>The Raft log stores each command with its {@linkplain MessageType type}, so two records with
- * the same components are never confused. A node stops if a stored command has no handler, does not
- * fit its record, or has a field that the record lacks.
+ * <p>A command travels to the leader with its {@linkplain MessageType type}, so two records with
+ * the same components are never confused. A leader with another version of the machine refuses a
+ * command that has no handler there, does not fit its record, or has a field that the record lacks.
  */
 public final class StateMachine {
   /** Matches a JSON string. The second group matches if it names a field that is not null. */
@@ -37,17 +37,17 @@ public final class StateMachine {
 
   private final Map<String, Handler<?>> handlers = new HashMap<>();
 
-  /** A command as the log stores it: {@code ["acquire", {"lock": "a"}]}. */
+  /** A command as the leader receives it: {@code ["acquire", {"lock": "a"}]}. */
   private record TypedCommand(String type, Json command) implements Tuple {}
 
   private record Handler<C extends Record>(
       Class<C> commandClass, BiFunction<Map<Json, Json>, C, ? extends Record> function) {
-    Function<Map<Json, Json>, Record> decode(Json stored) {
-      C command = stored.as(commandClass);
+    Function<Map<Json, Json>, Record> decode(Json received) {
+      C command = received.as(commandClass);
       // Decoding ignores unknown fields, so only encoding the record again reveals a lost field.
       Json kept = Json.of(command);
-      if (!kept.equals(stored)) {
-        requireAllFields(stored, kept);
+      if (!kept.equals(received)) {
+        requireAllFields(received, kept);
       }
       return state -> function.apply(state, command);
     }
@@ -81,8 +81,8 @@ public final class StateMachine {
     return new TypedCommand(type, Json.of(command));
   }
 
-  private Function<Map<Json, Json>, Record> decode(Json logged) {
-    TypedCommand typed = logged.as(TypedCommand.class);
+  private Function<Map<Json, Json>, Record> decode(Json encoded) {
+    TypedCommand typed = encoded.as(TypedCommand.class);
     Handler<?> handler = handlers.get(typed.type());
     if (handler == null) {
       throw unreadable("StateMachine.on has registered no handler for " + typed.type());
@@ -90,9 +90,9 @@ public final class StateMachine {
     return handler.decode(typed.command());
   }
 
-  private static void requireAllFields(Json stored, Json kept) {
+  private static void requireAllFields(Json received, Json kept) {
     Map<String, Long> keptCounts = countFieldNames(kept);
-    countFieldNames(stored)
+    countFieldNames(received)
         .forEach(
             (name, count) -> {
               if (keptCounts.getOrDefault(name, 0L) < count) {

@@ -97,17 +97,22 @@ public final class Json {
    */
   public static Json ofPayload(Object value) {
     Json json = of(value);
-    if (json.length() > (MAX_PAYLOAD_MEBIBYTES << 20)) {
-      throw new RpcException(
-          ErrorCode.MALFORMED_REQUEST,
-          "too large to replicate: more than " + MAX_PAYLOAD_MEBIBYTES + " MiB");
-    }
+    requirePayloadSize(json.length());
     if (json.isNestedDeeperThan(MAX_PAYLOAD_DEPTH)) {
       throw new RpcException(
           ErrorCode.MALFORMED_REQUEST,
           "too deep to replicate: more than " + MAX_PAYLOAD_DEPTH + " levels of nesting");
     }
     return json;
+  }
+
+  /** Refuses a number of bytes that {@link #ofPayload} would refuse, and with the same error. */
+  public static void requirePayloadSize(long bytes) {
+    if (bytes > (MAX_PAYLOAD_MEBIBYTES << 20)) {
+      throw new RpcException(
+          ErrorCode.MALFORMED_REQUEST,
+          "too large to replicate: more than " + MAX_PAYLOAD_MEBIBYTES + " MiB");
+    }
   }
 
   /**

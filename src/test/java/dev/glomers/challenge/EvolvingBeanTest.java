@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Changes the records of a set of numbers whose nodes have stored data. Each node must then keep
- * every acknowledged write, or stop. After a repair, all nodes must have every write again.
+ * Changes the records of a set of numbers whose nodes have stored data. A Raft node must then keep
+ * every acknowledged write. A gossip node may stop instead, but has every write after a repair.
  */
 class EvolvingBeanTest {
   private static final int NODES = 3;
@@ -107,13 +107,10 @@ class EvolvingBeanTest {
   private static final List<Write<?>> REPAIRED =
       List.of(new Write<>(Repaired.class, Repaired::of, Repaired::decodeNumber), ADD_NEGATED);
 
-  /** What happens when all nodes restart with a change, and find old commands or items. */
+  /** What happens when all gossip nodes restart with a change, and find old items. */
   enum Outcome {
     KEEPS_WRITES,
-    STOPS,
-
-    /** Raft stops, because a snapshot would lose a field. Gossip keeps its items whole. */
-    STOPS_RAFT
+    STOPS
   }
 
   // The writes are records of functions without state.
@@ -129,7 +126,8 @@ class EvolvingBeanTest {
         Outcome.STOPS,
         new Write<>(WithOwner.class, n -> new WithOwner(n, "a", "b"), WithOwner::number)),
     COMPONENT_REMOVED(
-        Outcome.STOPS_RAFT, new Write<>(WithoutNote.class, WithoutNote::new, WithoutNote::number)),
+        Outcome.KEEPS_WRITES,
+        new Write<>(WithoutNote.class, WithoutNote::new, WithoutNote::number)),
     COMPONENT_RENAMED(
         Outcome.STOPS, new Write<>(WithValue.class, n -> new WithValue(n, "a"), WithValue::value)),
     COMPONENT_RENAMED_IN_JAVA_ONLY(
@@ -275,6 +273,7 @@ class EvolvingBeanTest {
       try {
         step.run();
       } catch (Violation violation) {
+        assertThat(engine).isEqualTo(Engine.GOSSIP);
         assertThat(violation).hasMessageContainingAll("the node stops", "same journal");
         stops.add(violation.getMessage());
       }
@@ -346,11 +345,7 @@ class EvolvingBeanTest {
 
           upgrade.restartAll(change.after);
 
-          boolean isSafe =
-              upgrade.engine == Engine.RAFT
-                  ? change.outcome == Outcome.KEEPS_WRITES || upgrade.takesSnapshots
-                  : change.outcome != Outcome.STOPS;
-          if (isSafe) {
+          if (upgrade.engine == Engine.RAFT || change.outcome == Outcome.KEEPS_WRITES) {
             upgrade.write(10);
             assertThat(upgrade.stops).isEmpty();
           } else {
@@ -374,8 +369,10 @@ class EvolvingBeanTest {
             assertThat(upgrade.read())
                 .allMatch(numbers -> numbers.containsAll(upgrade.acknowledged));
           }
-          // Even a safe change stops an old node, once an upgraded node has used something new.
-          upgrade.restartAll(change.outcome == Outcome.KEEPS_WRITES ? change.after : REPAIRED);
+          // Even a safe change stops an old gossip node, once an upgraded node has used something
+          // new.
+          boolean needsRepair = upgrade.engine == Engine.GOSSIP && change.outcome == Outcome.STOPS;
+          upgrade.restartAll(needsRepair ? REPAIRED : change.after);
           upgrade.assertAllNodesHaveAllWrites();
         });
   }

@@ -299,11 +299,10 @@ class ConsensusTest {
     }
     cluster.heal();
     cluster.run(RECOVERY_TIME);
-    assertThat(cluster.sent()).anyMatch(message -> message.toString().contains("\"snapshot\":[["));
+    assertThat(cluster.sent())
+        .filteredOn(message -> ("n" + isolated).equals(message.dest()))
+        .anyMatch(message -> message.toString().contains("\"snapshot\":[["));
     assertAllRead(cluster, 3, 200);
-    assertThat(cluster.node(isolated).challenge().appliedDeltas())
-        .as("commands applied from the log rather than from a snapshot")
-        .hasSizeLessThan(100);
   }
 
   @Test

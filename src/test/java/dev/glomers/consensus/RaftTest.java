@@ -8,6 +8,7 @@ import dev.glomers.consensus.Messages.Appended;
 import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.Messages.RequestVote;
 import dev.glomers.consensus.Messages.Vote;
+import dev.glomers.consensus.PersistentState.KeyValue;
 import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
@@ -19,8 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -43,7 +47,6 @@ class RaftTest {
 
   private final TestScheduler scheduler = new TestScheduler();
   private final List<Record> sent = new ArrayList<>();
-  private final List<Json> appliedCommands = new ArrayList<>();
   private final PersistentState state = new PersistentState(null, scheduler);
   private final Raft raft;
 
@@ -74,11 +77,11 @@ class RaftTest {
     winElection();
     acknowledge("n2", 2);
     acknowledge("n3", 2);
-    assertThat(appliedCommands).as("only the old entries are on a quorum (figure 8c)").isEmpty();
+    assertThat(appliedKeys()).as("only the old entries are on a quorum (figure 8c)").isEmpty();
     acknowledge("n2", 3);
-    assertThat(appliedCommands).isEmpty();
+    assertThat(appliedKeys()).isEmpty();
     acknowledge("n3", 3);
-    assertThat(appliedCommands)
+    assertThat(appliedKeys())
         .as("the leader's own entry is on a quorum (figure 8e)")
         .containsExactly(Json.of(1), Json.of(2));
   }
@@ -130,7 +133,7 @@ class RaftTest {
   @Test
   void followerReplacesAnEntryThatConflictsWithTheLeadersLog() {
     raft.onAppendEntries("n2", appendEntries(0, 1, 1, List.of(entry(3, 7)), 2));
-    assertThat(appliedCommands).containsExactly(Json.of(1), Json.of(7));
+    assertThat(appliedKeys()).containsExactly(Json.of(1), Json.of(7));
     assertThat(state.lastLogIndex()).isEqualTo(2);
   }
 
@@ -162,7 +165,16 @@ class RaftTest {
     grantLatestRequest("n2", /* preVote= */ false);
     grantLatestRequest("n3", /* preVote= */ false);
     assertThat(view.shows().get("termStarts")).isEqualTo(Map.of("0", 1L, "1", 3L));
-    assertThat(view.shows().get("commands")).isEqualTo(Map.of("1", "1", "2", "2", "3", ""));
+    assertThat(view.shows().get("commands")).isEqualTo(Map.of("3", ""));
+
+    for (int command = 4; command <= 40; command++) {
+      raft.agreement.submit(command);
+      raft.onCommandSubmitted();
+      assertThat(view.shows().get("commands"))
+          .asInstanceOf(InstanceOfAssertFactories.MAP)
+          .hasSize(Math.min(command - 2, 32))
+          .containsEntry(String.valueOf(command), String.valueOf(command));
+    }
   }
 
   @Test
@@ -191,15 +203,13 @@ class RaftTest {
   @Test
   void followerRollsBackACommittedEntryThatTheLeaderContradicts() {
     raft.agreement.commitUpTo(2, 2);
-    appliedCommands.clear();
     raft.onAppendEntries("n2", appendEntries(0, 1, 1, List.of(entry(NEXT_TERM, 7)), 2));
-    assertThat(appliedCommands).containsExactly(Json.of(1), Json.of(7));
+    assertThat(appliedKeys()).containsExactly(Json.of(1), Json.of(7));
   }
 
   @Test
   void partOfABacklogDoesNotCommitEntriesOfEarlierTerms() {
-    state.appendAt(
-        2, new LogEntry(2, "n9.0", 2, Json.of("x".repeat(MessageLimits.MAX_BATCH_BYTES))));
+    state.appendAt(2, entry(2, 2, Json.of("x".repeat(MessageLimits.MAX_BATCH_BYTES))));
     winElection();
     acknowledge("n2", 3);
     sent.clear();
@@ -249,11 +259,7 @@ class RaftTest {
     Cluster cluster = new Cluster("n1", List.of("n1", "n2", "n3", "n4", "n5"));
     Agreement<Json> agreement =
         new Agreement<>(
-            Machine.of(
-                (machineState, command) -> {
-                  appliedCommands.add(command);
-                  return command;
-                }),
+            Machine.of((machineState, command) -> command),
             initialState,
             new ActiveClients(scheduler),
             "n1.0",
@@ -267,9 +273,19 @@ class RaftTest {
     return server;
   }
 
-  /** Returns a log entry from another node's session, whose command is also its serial number. */
-  private static LogEntry entry(long term, int command) {
-    return new LogEntry(term, "n9.0", command, Json.of(command));
+  /** Returns a log entry from another node's session, which writes its serial number as a key. */
+  private static LogEntry entry(long term, int key) {
+    return entry(term, key, Json.NULL);
+  }
+
+  private static LogEntry entry(long term, int key, Json value) {
+    List<KeyValue> written = List.of(new KeyValue(Json.of(key), value));
+    return LogEntry.of(term, "n9.0", key, new Changes(List.of(), written, Optional.empty()));
+  }
+
+  /** Returns the keys of the server's state machine, in the order in which it applied them. */
+  private Set<Json> appliedKeys() {
+    return raft.agreement.copyOfState().keySet();
   }
 
   private static AppendEntries appendEntries(

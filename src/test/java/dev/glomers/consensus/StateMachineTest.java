@@ -110,25 +110,31 @@ class StateMachineTest {
 
   private record Lease(String lock, Optional<Object> holder) {}
 
-  /** Has the same number of fields as an {@link Acquire}, even if it was read from one. */
   @JsonTypeName("acquire")
-  record AcquireByName(Optional<String> name) {
-    AcquireByName {
-      name = name.or(() -> Optional.of("default"));
-    }
-  }
+  record AcquireWithLease(String lock, Optional<Long> lease) {}
 
   @Test
-  void renamedComponentStopsTheNodeEvenIfItHasADefault() {
-    call(0, "{'type':'acquire','lock':'a'}");
-    machine = new StateMachine().on(AcquireByName.class, (state, command) -> new AcquireOk());
+  void leaderRefusesACommandWithAComponentThatItDoesNotKnow() {
+    cluster.run(Duration.ofSeconds(5));
+    machine = new StateMachine().on(AcquireWithLease.class, (state, command) -> new AcquireOk());
+    cluster.node(1).restart();
+    cluster.run(Duration.ofSeconds(5));
 
-    assertThatThrownBy(
-            () -> {
-              cluster.node(0).restart();
-              cluster.run(Duration.ofSeconds(1));
-            })
-        .hasMessageContainingAll("the node stops", "lacks the field \"lock\"");
+    CompletableFuture<Record> result =
+        cluster
+            .node(1)
+            .challenge()
+            .raft
+            .submit(new AcquireWithLease("a", Optional.of(5L)))
+            .toCompletableFuture();
+    cluster.run(Duration.ofSeconds(5));
+
+    assertThatThrownBy(() -> result.getNow(null))
+        .cause()
+        .hasMessageContaining("lacks the field \"lease\"")
+        .isInstanceOfSatisfying(
+            RpcException.class, refusal -> assertThat(refusal.definite()).isTrue());
+    assertThat(call(2, "{'type':'acquire','lock':'a'}").isOk()).isTrue();
   }
 
   @Test

@@ -328,7 +328,7 @@ public final class Node {
     sendReply(request, new ErrorBody(code, text), error);
     if (bug != null) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
-      String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLine();
+      String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLines();
       log("handler failed: " + text + location + ": " + request.message().excerpt());
       if (listener != null && !(bug instanceof NodeBug)) {
         listener.onException(bug);

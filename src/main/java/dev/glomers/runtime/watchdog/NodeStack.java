@@ -16,9 +16,12 @@ public record NodeStack(List<StackTraceElement> frames) {
   private static final List<String> DISPATCHERS =
       List.of(
           "dev.glomers.runtime.host.Node",
+          "dev.glomers.consensus.Execution",
           "dev.glomers.node.EventLoop",
           "dev.glomers.injection.resolution.Call",
           "dev.glomers.simulation.world.EventRunner");
+
+  private static final int MAX_CALLERS = 7;
 
   private static final List<String> JDK_PACKAGES =
       List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "com.oracle.svm.");
@@ -34,6 +37,9 @@ public record NodeStack(List<StackTraceElement> frames) {
           "dev.glomers.Main",
           "dev.glomers.check.",
           "dev.glomers.cli.",
+          "dev.glomers.consensus.Draft",
+          "dev.glomers.consensus.Machine",
+          "dev.glomers.consensus.StateMachine$",
           "dev.glomers.node.",
           "dev.glomers.output.",
           "dev.glomers.protocol.",
@@ -75,6 +81,15 @@ public record NodeStack(List<StackTraceElement> frames) {
         .or(() -> innermost(frame -> !isIn(JDK_PACKAGES, frame)))
         .map(frame -> " at " + format(frame))
         .orElse("");
+  }
+
+  /** Continues {@link #atUserLine} with the innermost callers in the solution's own code. */
+  public String atUserLines() {
+    return userFrames().stream()
+        .skip(1)
+        .limit(MAX_CALLERS)
+        .map(frame -> ", called from " + format(frame))
+        .reduce(atUserLine(), String::concat);
   }
 
   /** Returns the frames of the solution's own code that have a file and a line, innermost first. */

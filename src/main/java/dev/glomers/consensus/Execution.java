@@ -1,0 +1,100 @@
+package dev.glomers.consensus;
+
+import dev.glomers.consensus.Changes.Failure;
+import dev.glomers.consensus.PersistentState.KeyValue;
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
+import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.watchdog.NodeStack;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of running one command with this node's handler. The leader runs a command to put its
+ * changes into the log, and the node that received the command runs it to get the result.
+ *
+ * @param exception the exception of the command, or null if the command has returned its result
+ */
+record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeException exception) {
+  /** The log keeps this many characters of a failure's text, which may quote a large value. */
+  private static final int MAX_FAILURE_LENGTH = 1000;
+
+  /** The share of one key or value in the brackets and commas of an entry. */
+  private static final int PUNCTUATION_BYTES = 2;
+
+  /** Runs a command. If the command throws, its outcome has no changes. */
+  static <R> Execution<R> of(Machine<R> machine, Json command, Draft draft) {
+    try {
+      R result = machine.decoder().apply(command).apply(draft);
+      return new Execution<>(requireReplicable(draft.changes()), result, null);
+    } catch (RuntimeException e) {
+      return failed(e);
+    } catch (StackOverflowError | LinkageError | AssertionError e) {
+      // An error ends a node because its state may be half changed, but a draft can be discarded.
+      RuntimeException bug = new IllegalStateException(e);
+      bug.setStackTrace(e.getStackTrace());
+      return failed(bug);
+    }
+  }
+
+  /** Refuses changes that a message cannot carry, without the cost of encoding them. */
+  private static Changes requireReplicable(Changes changes) {
+    long bytes = 0;
+    for (Json key : changes.removed()) {
+      bytes += key.length() + PUNCTUATION_BYTES;
+      Json.requirePayloadSize(bytes);
+    }
+    for (KeyValue entry : changes.written()) {
+      if (entry.key() == null || entry.value() == null) {
+        throw new NullPointerException("the state cannot hold null, but got " + entry);
+      }
+      bytes += Json.ofPayload(entry.key()).length() + PUNCTUATION_BYTES;
+      bytes += Json.ofPayload(entry.value()).length() + PUNCTUATION_BYTES;
+      Json.requirePayloadSize(bytes);
+    }
+    return changes;
+  }
+
+  private static <R> Execution<R> failed(RuntimeException exception) {
+    RpcException error = RpcException.from(exception);
+    Throwable bug = error.getCause();
+    String text = String.valueOf(error.getMessage());
+    text = text.substring(0, Math.min(text.length(), MAX_FAILURE_LENGTH));
+    Failure failure =
+        bug == null
+            ? new Failure(error.code(), text)
+            : new Failure(ErrorCode.CRASH.code(), text + NodeStack.of(bug).atUserLines());
+    return new Execution<>(
+        new Changes(List.of(), List.of(), Optional.of(failure)), null, exception);
+  }
+
+  /**
+   * Gives the submitter of the command this outcome, unless the committed changes contradict it.
+   * That happens if the leader runs another version of the handler.
+   */
+  void complete(CompletableFuture<R> stage, Changes committed) {
+    Failure leaderFailure = committed.failure().orElse(null);
+    if (exception != null && !RpcException.from(exception).definite()) {
+      stage.completeExceptionally(exception);
+    } else if (leaderFailure != null && leaderFailure.code() == ErrorCode.CRASH.code()) {
+      // The leader leaves the report of a bug to this node, so that each bug is logged once.
+      String text = "handler failed at the leader: " + leaderFailure.text();
+      Consensus.LOG.error(text);
+      stage.completeExceptionally(new RpcException(ErrorCode.ABORT, text));
+    } else if (exception != null && committed.isEmpty()) {
+      stage.completeExceptionally(exception);
+    } else if (leaderFailure != null) {
+      stage.completeExceptionally(new RpcException(leaderFailure.code(), leaderFailure.text()));
+    } else if (changes.hasSameEffect(committed)) {
+      stage.complete(result);
+    } else {
+      stage.completeExceptionally(
+          new RpcException(
+              committed.isEmpty() ? ErrorCode.ABORT : ErrorCode.CRASH,
+              "the handler made other changes at the leader than at this node; it must be"
+                  + " deterministic, and the same at both nodes"));
+    }
+  }
+}

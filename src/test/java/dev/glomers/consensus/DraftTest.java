@@ -1,0 +1,108 @@
+package dev.glomers.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.protocol.Json;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** Compares a {@link Draft} with the {@link LinkedHashMap} that it imitates. */
+class DraftTest {
+  private static final int KEYS = 8;
+  private static final int OPERATIONS = 30;
+
+  /** A map, with an iterator and an entry that stay in use while other operations change it. */
+  private static final class Subject {
+    final Map<Json, Json> map;
+    Iterator<Map.Entry<Json, Json>> iterator;
+    Map.Entry<Json, Json> entry = Map.entry(Json.NULL, Json.NULL);
+
+    Subject(Map<Json, Json> map) {
+      this.map = map;
+      iterator = map.entrySet().iterator();
+    }
+
+    /** Returns the text of an operation's result, or the class of its exception. */
+    Object outcomeOf(int operation, Json key, Json value) {
+      try {
+        return String.valueOf(run(operation, key, value));
+      } catch (RuntimeException e) {
+        return e.getClass();
+      }
+    }
+
+    private Object run(int operation, Json key, Json value) {
+      return switch (operation) {
+        case 0, 1, 2 -> map.put(key, value);
+        case 3 -> map.remove(key);
+        case 4 -> map.remove(key, value);
+        case 5 -> map.putIfAbsent(key, value);
+        case 6 -> map.replace(key, value);
+        case 7 -> map.merge(key, value, (old, given) -> old.equals(given) ? null : given);
+        case 8 -> map.compute(key, (same, old) -> old == null ? value : null);
+        case 9 -> map.computeIfAbsent(key, same -> value);
+        case 10 -> List.of(map.containsKey(key), map.containsValue(value), map.isEmpty());
+        case 11 -> List.of(map.getOrDefault(key, value), map.size(), map.hashCode());
+        case 12 -> List.of(map.keySet().contains(key), map.keySet().remove(key));
+        case 13 -> map.keySet().removeAll(List.of(key, value));
+        case 14 -> map.keySet().removeIf(other -> other.hashCode() % 4 == key.hashCode() % 4);
+        case 15 -> map.values().remove(value);
+        case 16 -> map.entrySet().remove(Map.entry(key, value));
+        case 17 -> map.entrySet().removeIf(other -> other.getValue().equals(value));
+        case 18 -> map.keySet().stream().limit(2).toList();
+        case 19, 20 -> (iterator = map.entrySet().iterator()).hasNext();
+        case 21, 22, 23 -> List.of(entry = iterator.next(), iterator.hasNext());
+        case 24 -> entry.setValue(value);
+        case 25 -> entry;
+        case 26, 27 -> resultOf(iterator::remove);
+        case 28 -> resultOf(() -> map.replaceAll((other, old) -> other.equals(key) ? value : old));
+        default -> resultOf(key.equals(value) ? map::clear : () -> map.putAll(Map.of(value, key)));
+      };
+    }
+
+    private static Object resultOf(Runnable action) {
+      action.run();
+      return "done";
+    }
+  }
+
+  @Property(tries = 2000, seed = "1")
+  void draftBehavesLikeACopyOfTheStateAndItsChangesReproduceThatCopy(@ForAll long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    Map<Json, Json> state = new LinkedHashMap<>();
+    for (int i = random.nextInt(2 * KEYS); i > 0; i--) {
+      state.put(Json.of(random.nextInt(KEYS)), Json.of(random.nextInt(KEYS)));
+    }
+    Draft draft = new Draft(Collections.unmodifiableMap(state));
+    Subject actual = new Subject(draft);
+    Subject expected = new Subject(new LinkedHashMap<>(state));
+
+    for (int step = random.nextInt(60); step > 0; step--) {
+      int operation = random.nextInt(OPERATIONS);
+      Json key = Json.of(random.nextInt(KEYS));
+      Json value = Json.of(random.nextInt(KEYS));
+      assertThat(actual.outcomeOf(operation, key, value))
+          .as("operation %d", operation)
+          .isEqualTo(expected.outcomeOf(operation, key, value));
+    }
+
+    assertThat(draft.toString()).isEqualTo(expected.map.toString());
+    Json.of(draft.changes()).as(Changes.class).applyTo(state);
+    assertThat(state.toString()).isEqualTo(expected.map.toString());
+  }
+
+  @Example
+  void readingEveryEntryChangesNothing() {
+    Draft draft = new Draft(Map.of(Json.of(1), Json.of(2)));
+    assertThat(new ArrayList<>(draft.entrySet())).hasSize(1);
+    assertThat(draft.changes()).isEqualTo(Changes.NONE);
+  }
+}
