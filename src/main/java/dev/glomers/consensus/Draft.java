@@ -11,8 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,9 @@ final class Draft extends AbstractMap<Json, Json> {
 
   /** The entries that follow those of the state. Each key is new, or is in {@link #removed}. */
   private final Map<Json, Json> added = new LinkedHashMap<>();
+
+  /** The order of the state's keys, which iterators share once a key is removed, or null. */
+  private @Nullable KeyOrder sharedOrder;
 
   /** Counts the keys that were added or removed, so that an iterator can fail fast. */
   private int modificationCount;
@@ -123,7 +128,7 @@ final class Draft extends AbstractMap<Json, Json> {
   /** The inherited view would search all keys to remove one of them. */
   @Override
   public Set<Json> keySet() {
-    return new View<>(super.keySet()::iterator) {
+    return new View<>(super.keySet()) {
       @Override
       public boolean contains(Object key) {
         return containsKey(key);
@@ -160,15 +165,47 @@ final class Draft extends AbstractMap<Json, Json> {
     }
   }
 
+  /**
+   * The keys of the state by position, as far as an iterator has read them. A removed key is
+   * skipped only once, so a command that keeps removing the first key does not take quadratic time.
+   */
+  private final class KeyOrder {
+    private final Iterator<Json> unread = state.keySet().iterator();
+    private final NavigableMap<Integer, Json> keysByPosition = new TreeMap<>();
+    private int readCount;
+
+    /** Returns the next key that has not been removed, with its position, or null at the end. */
+    @Nullable Entry<Integer, Json> after(int position) {
+      while (true) {
+        Entry<Integer, Json> next = keysByPosition.higherEntry(position);
+        if (next == null && unread.hasNext()) {
+          keysByPosition.put(++readCount, unread.next());
+        } else if (next != null && removed.contains(next.getValue())) {
+          keysByPosition.remove(next.getKey());
+        } else {
+          return next;
+        }
+      }
+    }
+  }
+
   /** Visits the remaining entries of the state, and then the added entries. */
   private final class EntryIterator implements Iterator<Entry<Json, Json>> {
-    private final Iterator<Json> keysOfState = state.keySet().iterator();
+    private final KeyOrder order;
+    private int position;
     private final Iterator<Entry<Json, Json>> addedEntries = added.entrySet().iterator();
     private int remaining = size();
     private int expectedModificationCount = modificationCount;
 
     /** The entry that {@link #remove} would remove, or null if there is none. */
     private @Nullable Entry<Json, Json> current;
+
+    EntryIterator() {
+      if (sharedOrder == null || removed.isEmpty()) {
+        sharedOrder = new KeyOrder();
+      }
+      order = sharedOrder;
+    }
 
     @Override
     public boolean hasNext() {
@@ -179,14 +216,13 @@ final class Draft extends AbstractMap<Json, Json> {
     public Entry<Json, Json> next() {
       requireUnmodified();
       remaining--;
-      while (keysOfState.hasNext()) {
-        Json key = keysOfState.next();
-        if (!removed.contains(key)) {
-          current = copyOf(key);
-          return current;
-        }
+      Entry<Integer, Json> key = order.after(position);
+      if (key == null) {
+        current = addedEntries.next();
+      } else {
+        position = key.getKey();
+        current = copyOf(key.getValue());
       }
-      current = addedEntries.next();
       return current;
     }
 

@@ -1,5 +1,7 @@
 package dev.glomers.consensus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.glomers.consensus.Changes.Failure;
 import dev.glomers.consensus.PersistentState.KeyValue;
 import dev.glomers.protocol.ErrorCode;
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param exception the exception of the command, or null if the command has returned its result
  */
 record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeException exception) {
-  /** The log keeps this many characters of a failure's text, which may quote a large value. */
-  private static final int MAX_FAILURE_LENGTH = 1000;
+  /** The log keeps this many bytes of a failure's text, which may quote a large value. */
+  private static final int MAX_FAILURE_BYTES = 2000;
 
   /** The share of one key or value in the brackets and commas of an entry. */
   private static final int PUNCTUATION_BYTES = 2;
@@ -31,7 +33,9 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
       return new Execution<>(requireReplicable(draft.changes()), result, null);
     } catch (RuntimeException e) {
       return failed(e);
-    } catch (StackOverflowError | LinkageError | AssertionError e) {
+    } catch (OutOfMemoryError e) {
+      throw e;
+    } catch (Throwable e) {
       // An error ends a node because its state may be half changed, but a draft can be discarded.
       RuntimeException bug = new IllegalStateException(e);
       bug.setStackTrace(e.getStackTrace());
@@ -60,12 +64,13 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
   private static <R> Execution<R> failed(RuntimeException exception) {
     RpcException error = RpcException.from(exception);
     Throwable bug = error.getCause();
-    String text = String.valueOf(error.getMessage());
-    text = text.substring(0, Math.min(text.length(), MAX_FAILURE_LENGTH));
+    String text = error.getMessage() + (bug == null ? "" : NodeStack.of(bug).atUserLines());
+    // The conversion replaces half of a surrogate pair, which no node could read from the log.
+    byte[] utf8 = text.getBytes(UTF_8);
     Failure failure =
-        bug == null
-            ? new Failure(error.code(), text)
-            : new Failure(ErrorCode.CRASH.code(), text + NodeStack.of(bug).atUserLines());
+        new Failure(
+            bug == null ? error.code() : ErrorCode.CRASH.code(),
+            new String(utf8, 0, Math.min(utf8.length, MAX_FAILURE_BYTES), UTF_8));
     return new Execution<>(
         new Changes(List.of(), List.of(), Optional.of(failure)), null, exception);
   }
@@ -77,6 +82,7 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
   void complete(CompletableFuture<R> stage, Changes committed) {
     Failure leaderFailure = committed.failure().orElse(null);
     if (exception != null && !RpcException.from(exception).definite()) {
+      // A bug or an indefinite error promises nothing, so it is true whatever the leader did.
       stage.completeExceptionally(exception);
     } else if (leaderFailure != null && leaderFailure.code() == ErrorCode.CRASH.code()) {
       // The leader leaves the report of a bug to this node, so that each bug is logged once.
@@ -84,8 +90,10 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
       Consensus.LOG.error(text);
       stage.completeExceptionally(new RpcException(ErrorCode.ABORT, text));
     } else if (exception != null && committed.isEmpty()) {
+      // This node's refusal promises that nothing has changed.
       stage.completeExceptionally(exception);
     } else if (leaderFailure != null) {
+      // Only the leader has refused the command.
       stage.completeExceptionally(new RpcException(leaderFailure.code(), leaderFailure.text()));
     } else if (changes.hasSameEffect(committed)) {
       stage.complete(result);

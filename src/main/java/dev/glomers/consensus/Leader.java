@@ -52,8 +52,9 @@ final class Leader {
   private static final int MAX_REPEATED_ENTRIES = 32;
 
   /**
-   * The size of the entries after which the leader stops running one node's commands, until the log
-   * has caught up. Changes can be far larger than commands, so a backlog must wait as commands.
+   * The size of the entries that the leader creates from one proposal, and from its own commands
+   * before it waits for their commit. Changes can be far larger than commands, so a backlog waits
+   * as commands.
    */
   private static final long WINDOW_BYTES = 4L * MessageLimits.MAX_BATCH_BYTES;
 

@@ -31,7 +31,7 @@ final class OldEntries {
     Draft draft = new Draft(machineState);
     try {
       var unused = command.apply(draft);
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (Exception | StackOverflowError e) {
       // In version 1, a command that fails keeps its changes, and clients may have seen them.
     }
     return draft.changes();

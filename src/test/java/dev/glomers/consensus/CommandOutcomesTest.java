@@ -10,6 +10,7 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.TestReply;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,14 @@ class CommandOutcomesTest {
     recurse(state);
   }
 
+  /** Throws even a checked exception without declaring it, as Lombok's SneakyThrows does. */
+  @SuppressWarnings("unchecked")
+  private static <T extends Throwable> void writeAndThrow(Map<Json, Json> state, Throwable failure)
+      throws T {
+    write(state);
+    throw (T) failure;
+  }
+
   private static Consumer<Map<Json, Json>> handler(String name) {
     return switch (name) {
       case "read" -> state -> {};
@@ -117,11 +126,8 @@ class CommandOutcomesTest {
       case "crash" -> state -> crash(state);
       case "recurse" -> CommandOutcomesTest::recurse;
       case "store null" -> state -> state.put(KEY, null);
-      case "assert" ->
-          state -> {
-            write(state);
-            throw new AssertionError("planted");
-          };
+      case "assert" -> state -> writeAndThrow(state, new AssertionError("planted"));
+      case "checked" -> state -> writeAndThrow(state, new IOException("planted"));
       default -> throw new IllegalArgumentException(name);
     };
   }
@@ -135,6 +141,7 @@ class CommandOutcomesTest {
                     Arguments.of(node, "crash", "planted at .*crash.*, called from .*handler.*"),
                     Arguments.of(node, "recurse", "StackOverflowError at .*"),
                     Arguments.of(node, "assert", "AssertionError: planted at .*handler.*"),
+                    Arguments.of(node, "checked", "IOException: planted at .*handler.*"),
                     Arguments.of(node, "store null", "the state cannot hold null.*key.*")));
   }
 
@@ -173,6 +180,18 @@ class CommandOutcomesTest {
     assertThat(cluster.logged())
         .hasSize(loggedLines)
         .allMatch(line -> line.contains("planted at " + getClass().getName() + ".crash"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "x", "\ud83d"})
+  void refusalWithAnyTextLeavesTheLogReadable(String prefix) {
+    Consumer<Map<Json, Json>> refuse =
+        state -> {
+          throw new RpcException(ErrorCode.ABORT, prefix + "😀".repeat(2000));
+        };
+    useHandlers(refuse, refuse);
+    assertThat(call(FOLLOWER, new Run()).arrived()).isTrue();
+    assertAllNodesHaveKeys();
   }
 
   @Test

@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -58,8 +61,14 @@ class DraftTest {
         case 16 -> map.entrySet().remove(Map.entry(key, value));
         case 17 -> map.entrySet().removeIf(other -> other.getValue().equals(value));
         case 18 -> map.keySet().stream().limit(2).toList();
-        case 19, 20 -> (iterator = map.entrySet().iterator()).hasNext();
-        case 21, 22, 23 -> List.of(entry = iterator.next(), iterator.hasNext());
+        case 19, 20 -> {
+          iterator = map.entrySet().iterator();
+          yield iterator.hasNext();
+        }
+        case 21, 22, 23 -> {
+          entry = iterator.next();
+          yield List.of(entry, iterator.hasNext());
+        }
         case 24 -> entry.setValue(value);
         case 25 -> entry;
         case 26, 27 -> resultOf(iterator::remove);
@@ -97,6 +106,30 @@ class DraftTest {
     assertThat(draft.toString()).isEqualTo(expected.map.toString());
     Json.of(draft.changes()).as(Changes.class).applyTo(state);
     assertThat(state.toString()).isEqualTo(expected.map.toString());
+  }
+
+  @Example
+  void removingTheOldestKeysReadsEachOfThemOnce() {
+    Map<Json, Json> keys = new LinkedHashMap<>();
+    IntStream.range(0, 1000).forEach(key -> keys.put(Json.of(key), Json.NULL));
+    List<Json> readKeys = new ArrayList<>();
+    Map<Json, Json> state =
+        new LinkedHashMap<>(keys) {
+          @Override
+          public Set<Json> keySet() {
+            return new LinkedHashSet<>() {
+              @Override
+              public Iterator<Json> iterator() {
+                return keys.keySet().stream().peek(readKeys::add).iterator();
+              }
+            };
+          }
+        };
+    Draft draft = new Draft(state);
+    while (draft.size() > 900) {
+      draft.remove(draft.keySet().iterator().next());
+    }
+    assertThat(readKeys.size()).isEqualTo(100);
   }
 
   @Example
