@@ -1,7 +1,5 @@
 package dev.glomers.consensus;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.glomers.consensus.Changes.Failure;
 import dev.glomers.consensus.PersistentState.KeyValue;
 import dev.glomers.protocol.ErrorCode;
@@ -20,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param exception the exception of the command, or null if the command has returned its result
  */
 record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeException exception) {
-  /** The log keeps this many bytes of a failure's text, which may quote a large value. */
-  private static final int MAX_FAILURE_BYTES = 2000;
+  /** The log keeps this many characters of a failure's text, which may quote a large value. */
+  private static final int MAX_FAILURE_LENGTH = 1000;
 
   /** The share of one key or value in the brackets and commas of an entry. */
   private static final int PUNCTUATION_BYTES = 2;
@@ -65,14 +63,20 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
     RpcException error = RpcException.from(exception);
     Throwable bug = error.getCause();
     String text = error.getMessage() + (bug == null ? "" : NodeStack.of(bug).atUserLines());
-    // The conversion replaces half of a surrogate pair, which no node could read from the log.
-    byte[] utf8 = text.getBytes(UTF_8);
     Failure failure =
-        new Failure(
-            bug == null ? error.code() : ErrorCode.CRASH.code(),
-            new String(utf8, 0, Math.min(utf8.length, MAX_FAILURE_BYTES), UTF_8));
+        new Failure(bug == null ? error.code() : ErrorCode.CRASH.code(), excerptOf(text));
     return new Execution<>(
         new Changes(List.of(), List.of(), Optional.of(failure)), null, exception);
+  }
+
+  /** Shortens a text, and removes any half of a surrogate pair, which no node could read back. */
+  private static String excerptOf(String text) {
+    int[] codePoints =
+        text.codePoints()
+            .limit(MAX_FAILURE_LENGTH)
+            .filter(point -> point < Character.MIN_SURROGATE || point > Character.MAX_SURROGATE)
+            .toArray();
+    return new String(codePoints, 0, codePoints.length);
   }
 
   /**
