@@ -215,10 +215,10 @@ class PicturesIT {
   }
 
   @Test
-  void raftLogShowsTheBoundaryOfItsSnapshot() {
+  void raftLogsShowTheBoundaryOfTheLatestSnapshot() {
     tab.open("part=lin-kv&v=2&time-limit=4&nemesis=none&glomers.consensus.snapshot-bytes=200&at=7");
     tab.assertShows(".server:has(.leader)", "snapshot to");
-    assertThat(tab.page.locator(".server:has(.leader) .snapshot").first()).isVisible();
+    assertThat(tab.page.locator(".server .snapshot + .cell:not(.snapshot)").first()).isVisible();
   }
 
   @ParameterizedTest
