@@ -136,6 +136,19 @@ class BusyMachineTest {
   }
 
   @Test
+  void onlyALateReplyIsExcusedAmongTheRepliesToClosedClients() {
+    assertThat(excuseSilence(new ProtocolViolation.LateReply("n0", "c2", 5000))).isPresent();
+    assertThat(excuseSilence(new ProtocolViolation.SecondReply("n0", "c2", "init"))).isEmpty();
+    assertThat(excuseSilence(new ProtocolViolation.ReplyToRedelivery("n0", "c2", "echo")))
+        .isEmpty();
+  }
+
+  private Optional<String> excuseSilence(ProtocolViolation cause) {
+    Anomaly silence = new Violation(new ProtocolViolation.Silenced(5 * SECOND, cause)).anomaly();
+    return machine.excuse(runIgnoringClients(When.fromSecond(5)).with(silence), Figures.NONE);
+  }
+
+  @Test
   void tooManyMessagesAndWrongDataAreNeverExcused() {
     Anomaly duplicate = new Anomaly("duplicate", new Evidence.Text("7 was returned twice"), false);
 

@@ -128,15 +128,24 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
   }
 
   private Optional<String> findMissedDeadline(Run run, Figures limits) {
-    if (hasWrongData(run)) {
+    Run failures = run.without(Anomaly::isWeakness);
+    if (hasWrongData(run) || failures.anomalies().stream().anyMatch(BusyMachine::isWrongLine)) {
       return Optional.empty();
     }
-    Run failures = run.without(Anomaly::isWeakness);
     if (failures.valid()) {
       return ranLate(run) ? findExcessLatency(run, limits) : Optional.empty();
     }
     Anomaly gravest = failures.gravestAnomaly();
     return mayBeLate(gravest, run) ? Optional.of(gravest.evidence().summary()) : Optional.empty();
+  }
+
+  /**
+   * Returns whether a node was silenced for a line that is wrong however fast the machine is, such
+   * as a second reply, or a reply to a redelivered request. The later timeouts follow from that.
+   */
+  private static boolean isWrongLine(Anomaly anomaly) {
+    return anomaly.evidence() instanceof ProtocolViolation.Silenced silenced
+        && !(silenced.violation() instanceof ProtocolViolation.LateReply);
   }
 
   private boolean mayBeLate(Anomaly gravest, Run run) {
