@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MaelstromLogTest {
@@ -184,6 +185,15 @@ class MaelstromLogTest {
     add(earlierOutput, WARNING, LATE_REPLY);
 
     assertThat(log.describeSilencedNodes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'3\t:info\t:read\tnil', 1", "':nemesis\t:info\t:resume\tnil', 0"})
+  void silenceMattersOnlyIfAnOperationOfAClientFollows(String nextEvent, int warningCount) {
+    add("INFO [jepsen worker 3] jepsen.util: 3\t:invoke\t:read\tnil", WARNING, LATE_REPLY);
+    add("INFO [jepsen worker] jepsen.util: " + nextEvent, "INFO jepsen.core Run complete, writing");
+
+    assertThat(log.describeSilencedNodes()).hasSize(warningCount);
   }
 
   private String faults() {

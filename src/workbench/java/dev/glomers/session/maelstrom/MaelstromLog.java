@@ -42,6 +42,9 @@ final class MaelstromLog {
   private static final Pattern WROTE_RESULTS =
       Pattern.compile("jepsen\\.store\\W+Wrote .*/([\\w.-]+/[\\w.+-]+)/results\\.edn$");
 
+  /** Matches the line for the invocation or the completion of a client's operation. */
+  private static final Pattern OPERATION = Pattern.compile("jepsen\\.util\\W+\\d+\\s+:");
+
   /** The phases of a Maelstrom test, in chronological order. */
   enum Phase {
     STARTING("Running test:"),
@@ -73,6 +76,7 @@ final class MaelstromLog {
   private Phase phase = Phase.STARTING;
   private InjectedFaults faults = new InjectedFaults();
   private SilencedNodes silencedNodes = new SilencedNodes();
+  private List<String> silencesAtLastOperation = List.of();
   private @Nullable Path runDirectory;
 
   /** Takes note of the next line of the output. */
@@ -92,6 +96,9 @@ final class MaelstromLog {
     faults.add(line);
     if (phase.compareTo(Phase.ANALYZING) < 0 && !isTearingDown) {
       silencedNodes.add(line);
+    }
+    if (OPERATION.matcher(line).find()) {
+      silencesAtLastOperation = silencedNodes.describe();
     }
     Matcher results = WROTE_RESULTS.matcher(line);
     if (results.find()) {
@@ -121,6 +128,7 @@ final class MaelstromLog {
       // With --test-count, this test may crash after an earlier test has written valid results.
       faults = new InjectedFaults();
       silencedNodes = new SilencedNodes();
+      silencesAtLastOperation = List.of();
       runDirectory = null;
       warning.clear();
       isTearingDown = false;
@@ -140,8 +148,9 @@ final class MaelstromLog {
         results.serverMessageCount("send-count"), results.serverMessageCount("recv-count"));
   }
 
+  /** If the test ran to its end, a silence after the last operation did no harm, and is omitted. */
   synchronized List<String> describeSilencedNodes() {
-    return silencedNodes.describe();
+    return phase == Phase.ANALYZING ? silencesAtLastOperation : silencedNodes.describe();
   }
 
   /**
