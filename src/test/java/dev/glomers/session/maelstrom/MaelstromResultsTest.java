@@ -20,6 +20,8 @@ import java.time.OffsetDateTime;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MaelstromResultsTest {
   @TempDir Path store;
@@ -92,6 +94,39 @@ class MaelstromResultsTest {
     MaelstromResults results = readResults("{:valid? :unknown}");
     assertThat(results.valid()).isFalse();
     assertThat(results.unknown()).isTrue();
+  }
+
+  @Test
+  void failedStatisticsNameTheOperationsThatNeverSucceeded() throws IOException {
+    MaelstromResults results =
+        readResults(
+            """
+            {:stats {:valid? false
+                     :by-f {:crash {:valid? false} :poll {:valid? true} :send {:valid? false}}}
+             :workload {:valid? :unknown}
+             :valid? false}
+            """);
+    assertThat(results.failedCheckers())
+        .singleElement()
+        .asString()
+        .startsWith("no send succeeded")
+        .endsWith("raise --time-limit");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          :perf {:rate-graph {:error "verify gnuplot is installed and reachable"}} | install gnuplot
+          :workload {:valid? :unknown :stable-count 0}                             | raise --time-limit
+          :workload {:valid? :unknown :anomalies {:empty-transaction-graph true}}  | raise --time-limit
+          :workload {:valid? :unknown :anomaly-types (:cycle-search-timeout)}      | lower --rate
+          """)
+  void unknownVerdictHasTheRemedyForItsCause(String report, String remedy) throws IOException {
+    MaelstromResults results = readResults("{%s :valid? :unknown}".formatted(report));
+    assertThat(results.explainUnknown()).endsWith(remedy);
+    assertThat(results.failedCheckers()).isEmpty();
   }
 
   private MaelstromResults readResults(String edn) throws IOException {

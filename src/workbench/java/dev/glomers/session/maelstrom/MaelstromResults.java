@@ -44,7 +44,7 @@ record MaelstromResults(Path store, Object edn) {
 
   /** Returns whether all of Maelstrom's checkers passed the test. */
   boolean valid() {
-    return isValid(edn);
+    return Boolean.TRUE.equals(lookUp(edn, "valid?"));
   }
 
   /** Returns whether Maelstrom's checkers could not decide if the test passed or failed. */
@@ -52,32 +52,51 @@ record MaelstromResults(Path store, Object edn) {
     return newKeyword("unknown").equals(lookUp(edn, "valid?"));
   }
 
-  /**
-   * Describes each checker that did not pass the test, by the checker's name and, if its report has
-   * one, the reason.
-   */
-  List<String> failedCheckers() {
-    List<String> descriptions = new ArrayList<>();
-    if (edn instanceof Map<?, ?> reports) {
-      reports.forEach(
-          (key, report) -> {
-            if (key instanceof Keyword checker && report instanceof Map && !isValid(report)) {
-              descriptions.add(checker.getName() + reasonSuffix(report));
-            }
-          });
+  /** Returns the cause of an {@linkplain #unknown unknown} verdict, and its remedy. */
+  String explainUnknown() {
+    if (edn.toString().contains("verify gnuplot is installed")) {
+      return "Maelstrom could not draw its plots; install gnuplot";
     }
-    return descriptions;
+    boolean lacksOperations =
+        Long.valueOf(0).equals(lookUp(edn, "workload", "stable-count"))
+            || lookUp(edn, "workload", "anomalies", "empty-transaction-graph") != null;
+    return lacksOperations
+        ? "too few operations succeeded for Maelstrom to judge them; raise --time-limit"
+        : "Maelstrom's checker gave up or crashed; run the test again, or lower --rate";
   }
 
-  /** Returns the reason from a failed checker's report in parentheses, or "" if there is none. */
-  private static String reasonSuffix(Object report) {
+  /** Describes each checker that failed the test, with the reason if its report has one. */
+  List<String> failedCheckers() {
+    return namesOfFailedReports(edn).stream().map(this::describeFailure).toList();
+  }
+
+  private String describeFailure(String checker) {
+    if (checker.equals("stats")) {
+      List<String> types = namesOfFailedReports(lookUp(edn, "stats", "by-f"));
+      types.remove("crash"); // The crashes of Kafka's clients are deliberate, and never succeed.
+      return "no %s succeeded, which Maelstrom rejects; if the nodes are correct, raise --time-limit"
+          .formatted(String.join(" or ", types));
+    }
     for (String key : REASON_KEYS) {
-      Object reason = lookUp(report, key);
+      Object reason = lookUp(edn, checker, key);
       if (reason != null) {
-        return " (" + key + " " + reason + ")";
+        return "%s (%s %s)".formatted(checker, key, reason);
       }
     }
-    return "";
+    return checker;
+  }
+
+  /** Returns the keys of the reports in an EDN map whose verdict is false, and not only unknown. */
+  private static List<String> namesOfFailedReports(@Nullable Object reports) {
+    List<String> names = new ArrayList<>();
+    if (reports instanceof Map<?, ?> reportsByName) {
+      for (Object key : reportsByName.keySet()) {
+        if (key instanceof Keyword name && Boolean.FALSE.equals(lookUp(reports, key, "valid?"))) {
+          names.add(name.getName());
+        }
+      }
+    }
+    return names;
   }
 
   /** Returns the performance figures that Maelstrom measured, with all times in milliseconds. */
@@ -112,10 +131,6 @@ record MaelstromResults(Path store, Object edn) {
     return lookUp(edn, path) instanceof Number value
         ? Optional.of(value.doubleValue())
         : Optional.empty();
-  }
-
-  private static boolean isValid(@Nullable Object report) {
-    return Boolean.TRUE.equals(lookUp(report, "valid?"));
   }
 
   /**

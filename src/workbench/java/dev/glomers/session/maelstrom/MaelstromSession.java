@@ -207,7 +207,7 @@ public record MaelstromSession(
     notes.addAll(overLimit);
     notes.addAll(overGoal);
     if (results.unknown()) {
-      notes.add("Maelstrom's checker gave up or crashed, so run the test again");
+      notes.add(results.explainUnknown());
     }
     if (!results.valid() || !silences.isEmpty()) {
       notes.add("see " + results.store());
