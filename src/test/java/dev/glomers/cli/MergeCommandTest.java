@@ -121,22 +121,18 @@ class MergeCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          '"maelstrom_predictable":true,'                                             | true  | false
-          '"maelstrom_predictable":true,"maelstrom_objections":["no echo succeeds"],' | false | true
-          '"maelstrom_predictable":false,'                                            | false | false
-          ''                                                                          | false | false
-          """)
-  void maelstromsVerdictIsPrintedOnlyIfItIsKnown(
-      String fields, boolean printsPass, boolean printsObjection) throws IOException {
-    String anomaly = "[{\"kind\":\"unanswered\",\"words\":\"an echo\",\"beyond_maelstrom\":true}]";
-    merge(VALID_LINE.replace("\"anomalies\":[]", fields + "\"anomalies\":" + anomaly));
-    assertThat(output.toString(UTF_8).contains("Maelstrom would pass this")).isEqualTo(printsPass);
-    assertThat(output.toString(UTF_8).contains("does not pass a run in which no echo succeeds"))
-        .isEqualTo(printsObjection);
+  @CsvSource({"true", "false"})
+  void anomalyThatMaelstromMissesIsNoPromiseOfAPass(boolean isMissed) throws IOException {
+    String anomaly =
+        "[{\"kind\":\"unanswered\",\"words\":\"an echo\",\"beyond_maelstrom\":%s}]"
+            .formatted(isMissed);
+    String fields = "\"maelstrom_predictable\":true,\"anomalies\":" + anomaly;
+    merge(VALID_LINE.replace("\"anomalies\":[]", fields));
+
+    String report = unwrapped(output.toString(UTF_8));
+    assertThat(report).doesNotContain("would pass");
+    assertThat(report.contains("would miss this anomaly, but may reject the node"))
+        .isEqualTo(isMissed);
   }
 
   @ParameterizedTest

@@ -19,6 +19,13 @@ public record MaelstromVerdict(boolean predictable, List<String> objections) {
   /** Maelstrom's verdict cannot be predicted: it may or may not pass the run. */
   public static final MaelstromVerdict UNKNOWN = new MaelstromVerdict(false, List.of());
 
+  /**
+   * The remark on an anomaly that Maelstrom's checkers do not find in the same history. A run on
+   * Maelstrom has another history, in which the same bug may well show.
+   */
+  public static final String MISSES_ANOMALY =
+      "Maelstrom would miss this anomaly, but may reject the node";
+
   public MaelstromVerdict {
     objections = List.copyOf(objections);
   }

@@ -11,8 +11,19 @@ import java.util.regex.Pattern;
  * checked".
  */
 public sealed interface SkippedCheck {
-  /** Returns a text for people: the name of the skipped check, a colon, and the reason. */
+  /**
+   * Returns a text for people: the name of the skipped check, a colon, and the reason. If the user
+   * can do something to get the check decided, the text says what.
+   */
   String description();
+
+  /**
+   * Returns the part of the description that is the same for all checks which one remedy decides,
+   * whatever their operation or key. It is taken from the text because a sweep line has no more.
+   */
+  default String remedyKey() {
+    return description().replaceFirst("^(never-ok|whether key).*; ", "");
+  }
 
   /**
    * Returns whether the test asked for this check, and the run could not decide it, so that a bug
@@ -38,7 +49,7 @@ public sealed interface SkippedCheck {
     FAULTS_NEVER_ENDED("liveness and convergence: the faults never ended"),
     MINORITY_NEVER_HEALED("nodes outside the core: the faults never ended for them"),
     RUN_ENDED_EARLY("the rest of the run: the failure stopped it"),
-    MANUAL_REQUESTS("the history: the checker does not know the requests that were sent by hand"),
+    MANUAL_REQUESTS("the history: requests were sent by hand; run the test again without them"),
     NO_INVARIANTS("invariants during the run: the nodes state none"),
     VERSIONS_NOT_INSPECTABLE("the full order of each key's versions: the nodes do not expose it"),
     NO_ISOLATION_MODEL("isolation: none of the requested consistency models is transactional"),
@@ -112,7 +123,7 @@ public sealed interface SkippedCheck {
 
     @Override
     public String description() {
-      return "never-ok: no %s succeeded, but %s".formatted(operation, excuse.description);
+      return "never-ok: no %s succeeded, %s".formatted(operation, excuse.description);
     }
   }
 
@@ -125,7 +136,7 @@ public sealed interface SkippedCheck {
 
     @Override
     public String description() {
-      return "whether key %d is linearizable: more than %d %s"
+      return "whether key %d is linearizable: more than %d %s; lower --node-count"
           .formatted(key, limit, limitedQuantity);
     }
   }
@@ -151,13 +162,16 @@ public sealed interface SkippedCheck {
     }
   }
 
-  /** A possible reason why operations failed that is not the fault of the nodes. */
+  /**
+   * A possible reason why operations failed that is not the fault of the nodes, with its remedy. A
+   * lower {@code --nemesis-interval} is no remedy, because a short outage still loses a request.
+   */
   enum Excuse {
-    FAULTS("faults may be the reason"),
-    SLOW_NETWORK("the network's latency may be the reason"),
-    SHORT_TEST("the test may be too short"),
-    FAILURES_ALLOWED("a correct node may fail some operations"),
-    NEVER_HEALED("the faults never ended for that node");
+    NODE_DOWN("because each went to a killed or paused node; raise --time-limit"),
+    FAULTS("perhaps because of the faults; raise --time-limit"),
+    SLOW_NETWORK("perhaps because the network is too slow; lower --latency"),
+    SHORT_TEST("perhaps because the test has too few operations; raise --time-limit"),
+    NEVER_HEALED("perhaps because the faults never ended for that node; use --heal all");
 
     private final String description;
 

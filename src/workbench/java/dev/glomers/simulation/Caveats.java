@@ -39,7 +39,7 @@ record Caveats(List<Caveat> all) {
     for (Caveat caveat : all) {
       String check =
           caveat.withholdsVerdict()
-              ? SkippedCheck.Text.REAL_VERDICT
+              ? SkippedCheck.Text.REAL_VERDICT + " (run glomers test for it)"
               : "whether real processes behave the same";
       skipped.add(new SkippedCheck.Text(check + ": " + caveat.description()));
     }

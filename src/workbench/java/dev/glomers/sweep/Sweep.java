@@ -4,6 +4,7 @@ import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.history.Anomaly;
+import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.SkippedCheck;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
@@ -16,6 +17,7 @@ import dev.glomers.spec.TestSpec;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,13 +66,9 @@ public final class Sweep {
 
   private final InvalidSeeds invalidSeeds = new InvalidSeeds();
 
-  /** Whether Maelstrom's own checkers are known to accept every run so far. */
-  private boolean passesMaelstrom = true;
-
   /** Whether Maelstrom's checkers would find any anomaly of the runs so far. */
   private boolean maelstromFindsAnomaly;
 
-  private final Set<String> maelstromObjections = new TreeSet<>();
   private Figures worstFigures = Figures.NONE;
   private final FaultEffects faultEffects = new FaultEffects();
   private final Set<SkippedCheck> skippedChecks =
@@ -126,7 +124,6 @@ public final class Sweep {
     if (run.inconclusive()) {
       inconclusiveCount++;
     }
-    passesMaelstrom &= run.passesMaelstrom();
     // No checker of Maelstrom looks for a silenced node, but that node fails all further requests.
     maelstromFindsAnomaly |=
         run.anomalies().stream()
@@ -134,7 +131,6 @@ public final class Sweep {
                 each ->
                     !each.beyondMaelstrom()
                         || each.evidence() instanceof ProtocolViolation.Silenced);
-    maelstromObjections.addAll(run.maelstrom().sentences());
     worstFigures = worstFigures.mergeWorst(run.measured());
     faultEffects.add(run.effects());
     skippedChecks.addAll(run.skippedChecks());
@@ -202,16 +198,17 @@ public final class Sweep {
   }
 
   /**
-   * Returns the reasons to trust a sweep without anomalies less, each as one phrase: Maelstrom's
-   * objection, and the checks that could not be made.
+   * Returns the reasons to trust a sweep without anomalies less, each as one phrase. Of the skipped
+   * checks that share a remedy, only the first in alphabetical order is named.
    */
   public List<String> caveats() {
-    // One reason for which Maelstrom would reject a run is enough.
-    List<String> caveats = new ArrayList<>(maelstromObjections.stream().limit(1).toList());
+    List<String> caveats = new ArrayList<>();
+    Set<String> remedies = new HashSet<>();
     for (SkippedCheck check : skippedChecks) {
       // These two checks need interfaces that no challenge asks a node to implement.
       if (check != SkippedCheck.Simple.NO_INVARIANTS
-          && check != SkippedCheck.Simple.VERSIONS_NOT_INSPECTABLE) {
+          && check != SkippedCheck.Simple.VERSIONS_NOT_INSPECTABLE
+          && remedies.add(check.remedyKey())) {
         caveats.add("not checked: " + check.description());
       }
     }
@@ -307,20 +304,14 @@ public final class Sweep {
 
   /**
    * Returns a remark without a final period, if a run is invalid and Maelstrom would overlook all
-   * anomalies. The remark adds any other reason for which Maelstrom would fail a run. Maelstrom's
-   * whole verdict is often unknown, as for a run that ended early.
+   * anomalies.
    */
   public Optional<String> remarkOnMaelstrom() {
     // Maelstrom may well fail the run of which a shrunk run is only a part.
     boolean isShrunk = testCase.test().find(TestOption.OPERATIONS).isPresent();
-    if (invalidCount() == 0 || maelstromFindsAnomaly || isShrunk) {
-      return Optional.empty();
-    }
-    String objection = maelstromObjections.stream().findFirst().map(", but "::concat).orElse("");
-    return Optional.of(
-        passesMaelstrom
-            ? "Maelstrom would pass this run, because it does not check the broken rule"
-            : "Maelstrom does not check the broken rule in such a run" + objection);
+    return invalidCount() == 0 || maelstromFindsAnomaly || isShrunk
+        ? Optional.empty()
+        : Optional.of(MaelstromVerdict.MISSES_ANOMALY);
   }
 
   public Figures worstFigures() {

@@ -130,7 +130,7 @@ class VerdictsTest {
         BrokenNodes.intercepted(correct("kafka-sparse-offsets"), () -> VerdictsTest::listNothing);
     PartResult result = check("5a", forgetful);
 
-    assertThat(summaryOf(result)).startsWith("the official test fails").contains("does not check");
+    assertThat(summaryOf(result)).startsWith("the official test fails").contains("would miss");
     assertThat(textOf(result)).startsWith("ignored-commits:");
   }
 

@@ -152,7 +152,7 @@ class LinKvCheckerTest {
     assertThat(history.check(new LinKvChecker()).skippedChecks())
         .map(SkippedCheck::description)
         .containsExactly(
-            "whether key 1 is linearizable: more than 64 operations of unknown outcome");
+            "whether key 1 is linearizable: more than 64 operations of unknown outcome; lower --node-count");
   }
 
   @Test

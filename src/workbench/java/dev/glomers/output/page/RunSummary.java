@@ -3,6 +3,7 @@ package dev.glomers.output.page;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.history.Anomaly;
+import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
@@ -101,7 +102,7 @@ record RunSummary(Part part, boolean official, Figures goal, boolean hasVerdict,
     List<String> remarks = new ArrayList<>();
     remarks.add(describeAnomalyCount());
     if (!run.valid() && run.passesMaelstrom()) {
-      remarks.add("Maelstrom would pass this.");
+      remarks.add(MaelstromVerdict.MISSES_ANOMALY + ".");
     }
     run.maelstrom().sentences().forEach(sentence -> remarks.add(sentence + "."));
     Figures measured = run.measured();

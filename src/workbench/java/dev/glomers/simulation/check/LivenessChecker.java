@@ -119,16 +119,18 @@ final class LivenessChecker implements Checker {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SHORT_TEST));
       return;
     }
+    boolean mayTimeOut =
+        Workloads.of(test).has(Trait.NEEDS_ROUND_TRIP)
+            && SlowNetwork.canCauseTimeouts(test, workload);
     // No fault excuses the failure of probes that ran after all faults had ended. Some types of
     // operation have no probe.
     boolean wasProbed = history.of(firstFailure.request().getClass()).anyMatch(Operation::isFinal);
     if (faultsHadEffect && !(probesFailed && wasProbed && endState.allNodesRecovered())) {
-      findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
+      boolean wereAllDown = failures.stream().allMatch(Operation::wasNodeDown);
+      Excuse likeliest = mayTimeOut && test.isSlow() ? Excuse.SLOW_NETWORK : Excuse.FAULTS;
+      findings.skip(new SkippedCheck.NoSuccess(type, wereAllDown ? Excuse.NODE_DOWN : likeliest));
       return;
     }
-    boolean mayTimeOut =
-        Workloads.of(test).has(Trait.NEEDS_ROUND_TRIP)
-            && SlowNetwork.canCauseTimeouts(test, workload);
     Optional<Operation> avoidable =
         unexpected.stream().filter(failure -> !mayTimeOut || !showsDelay(failure)).findFirst();
     if (avoidable.isPresent() || probesFailed) {

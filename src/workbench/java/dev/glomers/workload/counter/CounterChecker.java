@@ -161,8 +161,7 @@ public final class CounterChecker implements Checker {
   private static void checkSomeAddHadAnEffect(List<Operation> adds, Findings findings) {
     List<Operation> nonzeroAdds = adds.stream().filter(add -> delta(add) != 0).toList();
     if (!nonzeroAdds.isEmpty() && nonzeroAdds.stream().noneMatch(Operation::isOk)) {
-      findings.skip(
-          new SkippedCheck.NoSuccess("add other than 0", SkippedCheck.Excuse.FAILURES_ALLOWED));
+      findings.skip(new SkippedCheck.NoSuccess("nonzero add", SkippedCheck.Excuse.SHORT_TEST));
     }
   }
 
