@@ -35,7 +35,7 @@ class SweepCaveatsTest {
     assertThat(sweep("lin-kv", test -> rare.apply(test).timeLimit(2)).caveats())
         .singleElement()
         .asString()
-        .endsWith("too few operations; raise --time-limit");
+        .endsWith("too few operations; raise --time-limit or --rate");
     assertThat(sweep("lin-kv", test -> rare.apply(test).timeLimit(200)).verdict())
         .isEqualTo(Verdict.PASSED);
   }
@@ -52,6 +52,12 @@ class SweepCaveatsTest {
   void searchesThatGaveUpShareOneRemedy() {
     assertThat(new SkippedCheck.SearchTooLarge(1, 64, "operations at once").remedyKey())
         .isEqualTo(new SkippedCheck.SearchTooLarge(2, 9, "possible states").remedyKey());
+  }
+
+  @Test
+  void shortTestAndFaultsShareOneRemedy() {
+    assertThat(new SkippedCheck.NoSuccess("cas", SkippedCheck.Excuse.SHORT_TEST).remedyKey())
+        .isEqualTo(new SkippedCheck.NoSuccess("read", SkippedCheck.Excuse.FAULTS).remedyKey());
   }
 
   private static List<String> remedies(Sweep sweep) {

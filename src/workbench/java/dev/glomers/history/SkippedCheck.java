@@ -18,11 +18,12 @@ public sealed interface SkippedCheck {
   String description();
 
   /**
-   * Returns the part of the description that is the same for all checks which one remedy decides,
-   * whatever their operation or key. It is taken from the text because a sweep line has no more.
+   * Returns a key that groups the checks which one remedy decides, whatever their operation or key:
+   * the first advice, such as {@code raise --time-limit}, or else the whole description. The key is
+   * taken from the description, because a sweep line stores nothing else.
    */
   default String remedyKey() {
-    return description().replaceFirst("^(never-ok|whether key).*; ", "");
+    return description().replaceFirst("^(?:never-ok|whether key).*; (\\w+ --\\S+).*", "$1");
   }
 
   /**
@@ -170,7 +171,7 @@ public sealed interface SkippedCheck {
     NODE_DOWN("because each went to a killed or paused node; raise --time-limit"),
     FAULTS("perhaps because of the faults; raise --time-limit"),
     SLOW_NETWORK("perhaps because the network is too slow; lower --latency"),
-    SHORT_TEST("perhaps because the test has too few operations; raise --time-limit"),
+    SHORT_TEST("perhaps because the test has too few operations; raise --time-limit or --rate"),
     NEVER_HEALED("perhaps because the faults never ended for that node; use --heal all");
 
     private final String description;
