@@ -232,7 +232,7 @@ public final class Consensus {
     ready.whenComplete(
         (unused, failure) -> {
           if (failure == null) {
-            Deferred.runReportingExceptions(scheduler, raft::start);
+            Deferred.runReportingExceptions(raft::start);
           } else {
             // A timer rejects the commands, so a callback that retries cannot loop forever.
             scheduler.every(

@@ -6,6 +6,7 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.watchdog.NodeStack;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +92,7 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
     } else if (leaderFailure != null && leaderFailure.code() == ErrorCode.CRASH.code()) {
       // The leader leaves the report of a bug to this node, so that each bug is logged once.
       String text = "handler failed at the leader: " + leaderFailure.text();
-      Consensus.LOG.error(text);
+      SwallowedErrors.recordFailure(/* stage= */ null, new IllegalStateException(text));
       stage.completeExceptionally(new RpcException(ErrorCode.ABORT, text));
     } else if (exception != null && committed.isEmpty()) {
       // This node's refusal promises that nothing has changed.

@@ -248,12 +248,7 @@ public final class Gossip {
               started.complete(replication);
               return state;
             });
-    result.whenComplete(
-        (unused, failure) -> {
-          if (failure != null) {
-            started.completeExceptionally(failure);
-          }
-        });
+    result.handle((unused, failure) -> failure != null && started.completeExceptionally(failure));
     return result;
   }
 }

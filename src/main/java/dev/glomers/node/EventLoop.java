@@ -4,7 +4,6 @@ import dev.glomers.protocol.Message;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.host.Node;
 import dev.glomers.runtime.watchdog.NodeBug;
-import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.runtime.watchdog.SwallowedErrors;
 import dev.glomers.runtime.watchdog.Watchdog;
 import dev.glomers.support.concurrent.Tasks;
@@ -223,14 +222,14 @@ final class EventLoop {
     } catch (StorageException e) {
       throw e;
     } catch (RuntimeException e) {
-      log.accept("timer failed: " + e + NodeStack.of(e).atUserLine());
+      node.logUnhandled("timer", e);
     }
     endEvent();
   }
 
-  /** Ends an event, and reports an error or a blocking call that a stage may have swallowed. */
+  /** Ends an event, and reports any failure or blocking call that a stage has swallowed. */
   private void endEvent() {
-    SwallowedErrors.rethrow();
+    SwallowedErrors.endEvent(e -> node.logUnhandled("callback", e));
     NodeBug blockingCall = watchdog.endEvent();
     if (blockingCall != null) {
       log.accept(blockingCall.toString());

@@ -1,6 +1,7 @@
 package dev.glomers.runtime;
 
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,29 +29,20 @@ public final class Deferred {
 
   /** Completes a future with the result or the failure of a stage. */
   public static <T> void forward(CompletionStage<T> source, CompletableFuture<T> target) {
-    source.whenComplete(
-        (result, failure) -> {
-          if (failure == null) {
-            target.complete(result);
-          } else {
-            target.completeExceptionally(failure);
-          }
-        });
+    source.handle(
+        (result, failure) ->
+            failure == null ? target.complete(result) : target.completeExceptionally(failure));
   }
 
   /**
-   * Runs a step immediately, and passes any exception to the event loop, which reports it. In the
-   * callback of a stage that nobody observes, the exception would vanish.
+   * Runs a step immediately, and passes any exception to the event loop, which reports it. The
+   * caller's next steps therefore run even if this one fails.
    */
-  public static void runReportingExceptions(Scheduler scheduler, Runnable step) {
+  public static void runReportingExceptions(Runnable step) {
     try {
       step.run();
     } catch (RuntimeException e) {
-      scheduler.after(
-          Duration.ZERO,
-          () -> {
-            throw e;
-          });
+      SwallowedErrors.recordFailure(/* stage= */ null, e);
     }
   }
 }

@@ -129,9 +129,9 @@ public final class GroupCommit {
     }
     if (storage == null || changes.records().isEmpty()) {
       List<Runnable> actions = takeWaitingActions();
-      runReportingExceptions(changes.durable());
+      Deferred.runReportingExceptions(changes.durable());
       // A single action may throw to the caller, because that skips no other action.
-      actions.forEach(actions.size() == 1 ? Runnable::run : this::runReportingExceptions);
+      actions.forEach(actions.size() == 1 ? Runnable::run : Deferred::runReportingExceptions);
       return;
     }
     CompletionStage<Void> write =
@@ -142,9 +142,9 @@ public final class GroupCommit {
         (unused, failure) -> {
           if (failure == null) {
             writeFailure = null;
-            runReportingExceptions(changes.durable());
-            actions.forEach(this::runReportingExceptions);
-            runReportingExceptions(this::startNextWrite);
+            Deferred.runReportingExceptions(changes.durable());
+            actions.forEach(Deferred::runReportingExceptions);
+            Deferred.runReportingExceptions(this::startNextWrite);
           } else {
             waitingActions.addAll(0, actions);
             scheduleRetry(failure);
@@ -164,12 +164,8 @@ public final class GroupCommit {
     writeFailure = String.valueOf(failure.getMessage());
     scheduler.after(RETRY_DELAY, this::startNextWrite);
     if (wasRetry) {
-      runReportingExceptions(retryFailureListener);
+      Deferred.runReportingExceptions(retryFailureListener);
     }
-  }
-
-  private void runReportingExceptions(Runnable step) {
-    Deferred.runReportingExceptions(scheduler, step);
   }
 
   private void startNextWrite() {

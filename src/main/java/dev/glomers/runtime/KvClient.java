@@ -5,6 +5,7 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -286,7 +287,13 @@ public final class KvClient {
    * }</pre>
    */
   public <T> CompletionStage<T> insist(Supplier<CompletionStage<T>> operation) {
-    return repeat(operation, error -> true);
+    return repeat(operation, KvClient::reportBugAndRetry);
+  }
+
+  /** No caller sees a failure that is retried, so a bug in the operation would go unnoticed. */
+  private static boolean reportBugAndRetry(RpcException error) {
+    SwallowedErrors.recordFailure(/* stage= */ null, error);
+    return true;
   }
 
   /**
@@ -311,11 +318,10 @@ public final class KvClient {
       CompletableFuture<T> result) {
     operation
         .get()
-        .whenComplete(
+        .handle(
             (value, failure) -> {
               if (failure == null) {
-                result.complete(value);
-                return;
+                return result.complete(value);
               }
               Runnable retry = () -> attempt(operation, isRetryable, nextBackoff(backoff), result);
               failOnException(
@@ -327,6 +333,7 @@ public final class KvClient {
                     }
                     scheduler.after(jitter(backoff), () -> failOnException(result, retry));
                   });
+              return false;
             });
   }
 

@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * }</pre>
  *
  * <p>The gathered stage fails as soon as any stage fails, with that stage's failure, which {@link
- * RpcException#from} unwraps. The other stages continue, and their outcomes are ignored. To
- * tolerate a failure, give each stage a fallback with {@link CompletionStage#exceptionally} first.
+ * RpcException#from} unwraps. The other stages continue, and the node logs their bugs. To tolerate
+ * a failure, give each stage a fallback with {@link CompletionStage#exceptionally} first.
  */
 public final class Stages {
   private Stages() {}
@@ -79,16 +79,13 @@ public final class Stages {
     }
 
     void await(int index, CompletionStage<? extends T> stage) {
-      stage.whenComplete(
+      stage.handle(
           (result, failure) -> {
             if (failure != null) {
-              gathered.completeExceptionally(failure);
-              return;
+              return gathered.completeExceptionally(failure);
             }
             results.set(index, result);
-            if (missingCount.decrementAndGet() == 0) {
-              gathered.complete(results);
-            }
+            return missingCount.decrementAndGet() == 0 && gathered.complete(results);
           });
     }
   }

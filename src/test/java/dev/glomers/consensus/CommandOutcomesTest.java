@@ -179,6 +179,7 @@ class CommandOutcomesTest {
     assertAllNodesHaveKeys(isWritten ? new Json[] {KEY} : new Json[0]);
     assertThat(cluster.logged())
         .hasSize(loggedLines)
+        .allMatch(line -> line.matches("n1: (handler|callback) failed: .*"))
         .allMatch(line -> line.contains("planted at " + getClass().getName() + ".crash"));
   }
 

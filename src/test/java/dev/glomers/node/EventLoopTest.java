@@ -108,6 +108,20 @@ class EventLoopTest {
   }
 
   @Test
+  void exceptionThatACallbackSwallowsInTheLastEventIsLogged() {
+    Runnable fail =
+        () -> {
+          throw new IllegalStateException("bug");
+        };
+    run((cluster, on) -> NonBlockingFuture.done().thenRun(fail), input(INIT), out, ONE_MINUTE);
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .startsWith("n1: callback failed: java.lang.IllegalStateException: bug at ")
+        .contains("(EventLoopTest.java:");
+  }
+
+  @Test
   void errorThatACallbackSwallowsEndsTheLoop() {
     Error error = new StackOverflowError();
     Runnable fail =
@@ -346,7 +360,7 @@ class EventLoopTest {
     assertThat(log)
         .singleElement()
         .asString()
-        .startsWith("timer failed: java.lang.IllegalStateException: bug at ")
+        .startsWith("n1: timer failed: java.lang.IllegalStateException: bug at ")
         .contains("(EventLoopTest.java:");
     assertThat(output()).contains("ping_ok");
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
+import dev.glomers.runtime.watchdog.Watchdog;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -57,6 +60,20 @@ class GroupCommitTest {
       };
 
   private final GroupCommit commit = new GroupCommit(storage, scheduler, this::unsavedChanges);
+
+  private final Watchdog watchdog = Watchdog.attach();
+
+  @AfterEach
+  void detachWatchdog() {
+    watchdog.detach();
+  }
+
+  /** Returns the exceptions that the event loop would log now. */
+  private static List<Throwable> endEvent() {
+    List<Throwable> unhandled = new ArrayList<>();
+    SwallowedErrors.endEvent(unhandled::add);
+    return unhandled;
+  }
 
   private GroupCommit.Changes unsavedChanges() {
     List<Integer> records = List.copyOf(unsaved);
@@ -167,7 +184,7 @@ class GroupCommitTest {
         });
     makeChange(2);
     completeWrite();
-    assertThatThrownBy(() -> scheduler.advance(Duration.ZERO)).isSameAs(bug);
+    assertThat(endEvent()).containsExactly(bug);
     assertThat(events).endsWith("append [2]");
     completeWrite();
     assertThat(events).contains("acknowledged 2");
@@ -185,7 +202,7 @@ class GroupCommitTest {
     completeWrite();
     completeWrite();
     assertThat(events).contains("acknowledged 2");
-    assertThatThrownBy(() -> scheduler.advance(Duration.ZERO)).isSameAs(bug);
+    assertThat(endEvent()).containsExactly(bug);
   }
 
   @Test
@@ -199,7 +216,7 @@ class GroupCommitTest {
     commit.whenDurable(() -> events.add("read"));
     completeWrite();
     assertThat(events).endsWith("read");
-    assertThatThrownBy(() -> scheduler.advance(Duration.ZERO)).isSameAs(bug);
+    assertThat(endEvent()).containsExactly(bug);
   }
 
   @Test

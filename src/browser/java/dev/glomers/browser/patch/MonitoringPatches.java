@@ -1,7 +1,6 @@
 package dev.glomers.browser.patch;
 
 import dev.glomers.runtime.watchdog.StallMonitor;
-import dev.glomers.runtime.watchdog.SwallowedErrors;
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.support.concurrent.Tasks;
@@ -12,10 +11,9 @@ import java.util.Map;
 import org.jboss.logging.Logger;
 
 /**
- * Patches that remove the capture of logging, notices, the stall monitor and the search for
- * swallowed errors, because the browser has no log manager, no second thread and no process to end.
- * A challenge may still call Quarkus's {@code Log} and JBoss Logging's {@link Logger}, but their
- * records are discarded.
+ * Patches that remove the capture of logging, notices and the stall monitor, because the browser
+ * has no log manager and no second thread. A challenge may still call Quarkus's {@code Log} and
+ * JBoss Logging's {@link Logger}, but their records are discarded.
  */
 public final class MonitoringPatches {
   /** The names of the classes whose methods {@code CodeGenerator} makes do nothing. */
@@ -24,7 +22,6 @@ public final class MonitoringPatches {
           Log.class.getName(),
           LogCapture.class.getName(),
           StallMonitor.class.getName(),
-          SwallowedErrors.class.getName(),
           Notice.class.getName());
 
   private MonitoringPatches() {}

@@ -276,8 +276,8 @@ public final class KvPersister {
                   startNextChunk();
                 }
                 isWriting = false;
-                Deferred.runReportingExceptions(scheduler, () -> onDurable.accept(arrivalCount));
-                Deferred.runReportingExceptions(scheduler, this::persist);
+                Deferred.runReportingExceptions(() -> onDurable.accept(arrivalCount));
+                Deferred.runReportingExceptions(this::persist);
               });
     }
 

@@ -15,7 +15,7 @@ public interface HandlerListener {
   /** Reports that a handler's result is not a reply, after the node has replied with an error. */
   void onBug(NodeBug bug);
 
-  /** Reports an unexpected exception of a handler or of its stage. */
+  /** Reports an unexpected exception of a handler, a timer or a stage's callback. */
   void onException(Throwable exception);
 
   /**

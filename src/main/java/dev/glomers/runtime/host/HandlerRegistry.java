@@ -108,14 +108,10 @@ final class HandlerRegistry implements Handlers {
     CompletableFuture<T> onLoop = new NonBlockingFuture<>();
     stage.whenComplete(
         (result, failure) -> {
-          Runnable complete =
-              failure == null
-                  ? () -> onLoop.complete(result)
-                  : () -> onLoop.completeExceptionally(failure);
           if (eventLoop.equals(Thread.currentThread())) {
-            complete.run();
+            Deferred.forward(stage, onLoop);
           } else {
-            scheduler.after(Duration.ZERO, complete);
+            scheduler.after(Duration.ZERO, () -> Deferred.forward(stage, onLoop));
           }
         });
     return onLoop;

@@ -10,16 +10,21 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.runtime.StorageException.Full;
 import dev.glomers.runtime.host.HandlerRegistry.Handler;
 import dev.glomers.runtime.watchdog.NodeBug;
 import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -65,6 +70,10 @@ public final class Node {
   private volatile long restartId = Message.NO_ID;
 
   private final AtomicInteger pendingRequestCount = new AtomicInteger();
+
+  /** The exceptions that have been logged. One exception can fail many stages and requests. */
+  private final Set<Throwable> loggedExceptions =
+      Collections.newSetFromMap(Collections.synchronizedMap(new WeakHashMap<>()));
 
   /**
    * An incoming message that is being handled.
@@ -326,15 +335,35 @@ public final class Node {
     }
     int code = bug == null ? error.code() : ErrorCode.CRASH.code();
     sendReply(request, new ErrorBody(code, text), error);
-    if (bug != null) {
+    if (bug instanceof NodeBug) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
-      String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLines();
-      log("handler failed: " + text + location + ": " + request.message().excerpt());
-      if (listener != null && !(bug instanceof NodeBug)) {
-        listener.onException(bug);
-      }
+      log("handler failed: " + text + " The message: " + request.message().excerpt());
+    } else if (bug != null) {
+      logOnce(bug, "handler failed: " + text, ": " + request.message().excerpt());
     } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
       log(text + ": " + request.message().excerpt());
+    }
+  }
+
+  /**
+   * Logs an exception that the challenge has not handled. The watchdog reports its own findings, a
+   * full disk is an ordinary outcome, and a cancellation is intended.
+   *
+   * @param source the kind of code that has thrown, such as "timer"
+   */
+  public void logUnhandled(String source, Throwable e) {
+    if (!(e instanceof NodeBug || e instanceof Full || e instanceof CancellationException)) {
+      logOnce(e, source + " failed: " + e, "");
+    }
+  }
+
+  /** Logs an exception's lines between two texts, unless the exception has been logged before. */
+  private void logOnce(Throwable exception, String before, String after) {
+    if (loggedExceptions.add(exception)) {
+      log(before + NodeStack.of(exception).atUserLines() + after);
+      if (listener != null) {
+        listener.onException(exception);
+      }
     }
   }
 

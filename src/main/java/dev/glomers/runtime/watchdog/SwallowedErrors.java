@@ -4,12 +4,21 @@ import dev.glomers.protocol.RpcException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds an {@link Error} that a stage has caught, so that the error ends the node. A {@link
- * CompletableFuture} catches whatever its callbacks throw. After a full heap, a node would
- * otherwise continue with half of a change, or wait for ever.
+ * Finds the errors and exceptions that stages have caught. A {@link CompletableFuture} catches
+ * whatever its callbacks throw.
+ *
+ * <ul>
+ *   <li>An {@link Error} ends the node. After a full heap, a node would otherwise continue with
+ *       half of a change, or wait for ever.
+ *   <li>An exception is unhandled if it has failed a stage that has no dependent at the end of that
+ *       event, like an unhandled rejection in JavaScript. An {@link RpcException} is an ordinary
+ *       outcome, and never counts. Code that passes a failure to another future must use {@code
+ *       handle}, because the result of {@code whenComplete} fails too.
+ * </ul>
  *
  * <p>Each event loop has one instance, which its {@link Watchdog} holds.
  */
@@ -20,10 +29,21 @@ public final class SwallowedErrors {
   private final @Nullable SwallowedErrors outer = OF_THREAD.get();
 
   /** The stages that the current event has derived from other stages. */
-  private final List<CompletableFuture<?>> newStages = new ArrayList<>();
+  private final List<WatchedStage<?>> newStages = new ArrayList<>();
+
+  /** The exceptions of the current event, each once for every stage that it has failed. */
+  private final List<Failure> failures = new ArrayList<>();
 
   /** The first error that a stage has caught during the current event. */
   private @Nullable Error error;
+
+  /** A stage that keeps track of its dependents even after it has completed. */
+  static class WatchedStage<T> extends CompletableFuture<T> {
+    /** Whether another stage receives this stage's outcome, and so takes over its failure. */
+    boolean hasDependent;
+  }
+
+  private record Failure(@Nullable WatchedStage<?> stage, Throwable exception) {}
 
   SwallowedErrors() {}
 
@@ -37,7 +57,7 @@ public final class SwallowedErrors {
   }
 
   /** Watches a stage that has just been created to receive the outcome of a callback. */
-  static void watch(CompletableFuture<?> stage) {
+  static void watch(WatchedStage<?> stage) {
     SwallowedErrors ofLoop = OF_THREAD.get();
     if (ofLoop == null) {
       reportWhenFailed(stage);
@@ -48,17 +68,30 @@ public final class SwallowedErrors {
     }
   }
 
-  private static void reportWhenFailed(CompletableFuture<?> stage) {
+  private static void reportWhenFailed(WatchedStage<?> stage) {
     // The result of allOf is a plain future, so this callback is not watched in turn.
     var unused =
         CompletableFuture.allOf(stage)
             .exceptionally(
                 failure -> {
-                  if (RpcException.from(failure).getCause() instanceof Error caught) {
-                    report(caught);
-                  }
+                  recordFailure(stage, failure);
                   return null;
                 });
+  }
+
+  /**
+   * Records a failure for the end of the current event.
+   *
+   * @param stage the stage that has failed, or null if no stage receives the failure
+   */
+  public static void recordFailure(@Nullable WatchedStage<?> stage, Throwable failure) {
+    Throwable bug = RpcException.from(failure).getCause();
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (bug instanceof Error caught) {
+      report(caught);
+    } else if (bug != null && ofLoop != null) {
+      ofLoop.failures.add(new Failure(stage, bug));
+    }
   }
 
   /** Ends the node after the loop's current event. Another thread treats the error as uncaught. */
@@ -78,18 +111,29 @@ public final class SwallowedErrors {
     return ofLoop != null && ofLoop.error != null;
   }
 
-  /** Throws the error that a stage has caught, if any. This must be the last step of each event. */
-  public static void rethrow() {
+  /**
+   * Passes on the event's unhandled exceptions, and throws the error that a stage has caught, if
+   * any. This must be the last step of each event.
+   *
+   * @param onUnhandled receives an exception once for each chain of stages that has not handled it
+   */
+  public static void endEvent(Consumer<Throwable> onUnhandled) {
     SwallowedErrors ofLoop = OF_THREAD.get();
-    if (ofLoop == null || (ofLoop.error == null && ofLoop.newStages.isEmpty())) {
+    if (ofLoop == null) {
       return;
     }
-    for (CompletableFuture<?> stage : ofLoop.newStages) {
+    for (WatchedStage<?> stage : ofLoop.newStages) {
       if (!stage.isDone() || stage.isCompletedExceptionally()) {
         reportWhenFailed(stage);
       }
     }
     ofLoop.newStages.clear();
+    for (Failure failure : ofLoop.failures) {
+      if (failure.stage() == null || !failure.stage().hasDependent) {
+        onUnhandled.accept(failure.exception());
+      }
+    }
+    ofLoop.failures.clear();
     Error caught = ofLoop.error;
     ofLoop.error = null;
     if (caught != null) {

@@ -115,10 +115,11 @@ public final class SimulatedNode extends ServerNode {
     Incarnation started = new Incarnation(random.split());
     Messenger messenger = new Messenger(started, started);
     started.runEvent(
-        () ->
-            challenge =
-                challengeFactory.create(messenger, started, () -> attachDisk().storage(started)));
-    runtime = new Node(challenge(), messenger, line -> world.log(id(), line), started);
+        () -> {
+          challenge =
+              challengeFactory.create(messenger, started, () -> attachDisk().storage(started));
+          runtime = new Node(challenge(), messenger, line -> world.log(id(), line), started);
+        });
     incarnation = started;
     if (challenge instanceof Inspectable registers) {
       world.trace().exposedRegisters(nowNanos(), id(), key -> readRegister(registers, key));
@@ -353,7 +354,7 @@ public final class SimulatedNode extends ServerNode {
     private void runUnlessFatal(Runnable event) {
       try {
         event.run();
-        SwallowedErrors.rethrow();
+        SwallowedErrors.endEvent(e -> runtime().logUnhandled("callback", e));
       } catch (ApplyError stop) {
         onBug(stop.bug());
       } catch (StackOverflowError | LinkageError | AssertionError fatal) {
@@ -496,8 +497,7 @@ public final class SimulatedNode extends ServerNode {
         try {
           task.run();
         } catch (RuntimeException e) {
-          world.log(id(), id() + ": timer failed: " + e + NodeStack.of(e).atUserLine());
-          onException(e);
+          runtime().logUnhandled("timer", e);
         }
       }
 

@@ -38,20 +38,18 @@ public class TCompletableFuture<T> implements TCompletionStage<T> {
     return future;
   }
 
-  public static <U> TCompletionStage<U> completedStage(U value) {
-    return completedFuture(value);
-  }
-
   public static <U> TCompletionStage<U> failedStage(Throwable cause) {
     return failedFuture(cause);
   }
 
+  /**
+   * Returns a plain future, and derives no stage from an argument, as on the JVM. After a failure,
+   * however, it does not wait for the later arguments.
+   */
   public static TCompletableFuture<Void> allOf(TCompletableFuture<?>... futures) {
     TCompletableFuture<Void> joined = completedFuture(null);
     for (TCompletableFuture<?> future : futures) {
-      TCompletableFuture<Void> previous = joined;
-      joined =
-          future.newDependentStage(target -> target.completeLike(previous.thenRun(future::join)));
+      joined = joined.thenCompose(unused -> future).thenRun(() -> {});
     }
     return joined;
   }
@@ -146,10 +144,6 @@ public class TCompletableFuture<T> implements TCompletionStage<T> {
 
   public boolean isCompletedExceptionally() {
     return failure != null;
-  }
-
-  public T getNow(T valueIfAbsent) {
-    return done ? join() : valueIfAbsent;
   }
 
   public T join() {
