@@ -3,15 +3,19 @@ package dev.glomers.explanation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.corpus.ScriptedBug;
+import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.simulation.Run;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which lines of its log are quoted for a node whose error reply repeats its exception. */
 class QuotedLogTest {
   private static final String ERROR = "AssertionError";
+  private static final String FIRST_LINE = "0.000 s  n0: " + ERROR;
   private static final String OWN_FRAME = "at glomers.Echo.echo(Echo.java:11)";
   private static final String STACK_TRACE =
       """
@@ -39,7 +43,7 @@ class QuotedLogTest {
     transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
 
     assertThat(quotationOf("starting\n" + STACK_TRACE))
-        .containsExactly("0.000 s  n0: " + ERROR, OWN_FRAME);
+        .containsExactly(FIRST_LINE, "  " + OWN_FRAME);
   }
 
   @Test
@@ -47,29 +51,29 @@ class QuotedLogTest {
     transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
 
     assertThat(quotationOf(STACK_TRACE + "Caused by: java.io.IOException\n\t... 3 more"))
-        .containsExactly("0.000 s  n0: " + ERROR, OWN_FRAME);
+        .containsExactly(FIRST_LINE, "  " + OWN_FRAME);
   }
 
   @Test
   void framesComeFromTheLastExceptionWithTheSameNodeAndText() {
     transcript.raised(0, "n0", ERROR, List.of("at an earlier exception"));
     transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
-    transcript.raised(0, "n0", "TypeError", List.of("at another exception"));
     transcript.raised(0, "n1", ERROR, List.of("at another node"));
 
-    assertThat(quotationOf(STACK_TRACE)).containsExactly("0.000 s  n0: " + ERROR, OWN_FRAME);
+    assertThat(quotationOf(STACK_TRACE)).containsExactly(FIRST_LINE, "  " + OWN_FRAME);
   }
 
   @Test
-  void logThatGoesOnAfterAStackTraceIsQuotedFromItsEnd() {
+  void logThatGoesOnAfterAStackTraceIsQuotedFromTheError() {
     transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
 
-    assertThat(quotationOf(STACK_TRACE + "retrying")).hasSize(3).endsWith("0.000 s  n0: retrying");
+    assertThat(quotationOf(STACK_TRACE + "retrying"))
+        .containsExactly(FIRST_LINE, "  " + OWN_FRAME, "0.000 s  n0: retrying");
   }
 
   /** Python writes the innermost frame and the exception last. */
   @Test
-  void pythonTracebackIsQuotedFromItsEnd() {
+  void pythonTracebackIsQuotedWithItsExceptionFirst() {
     transcript.raised(0, "n0", ERROR, List.of("File \"echo.py\", line 9, in echo", "assert False"));
     String traceback =
         """
@@ -79,6 +83,36 @@ class QuotedLogTest {
         AssertionError
         """;
 
-    assertThat(quotationOf(traceback)).hasSize(3).endsWith("0.000 s  n0: " + ERROR);
+    assertThat(quotationOf(traceback)).hasSize(3).startsWith(FIRST_LINE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    at a (n.js:1:1)\n    at b (n.js:2:1)\n    at c (n.js:3:1)\n    at d {\n  code: 1\n}",
+        "goroutine 7 [running]:\nmain.a({0x1, 0x2})\n\t/n.go:1\ncreated by main.b\n\t/n.go:2\n\n",
+        "stack backtrace:\n   0: a\n   1: b\n   2: c\nnote: Some details are omitted"
+      })
+  void errorInNoKnownFormatIsQuotedFromItsFirstLine(String stack) {
+    assertThat(quotationOf("starting\ngave up: no such key\n" + stack))
+        .hasSize(4)
+        .startsWith("0.000 s  n0: gave up: no such key");
+  }
+
+  @Test
+  void plainLogIsQuotedByItsLastLines() {
+    assertThat(quotationOf("a\nb\nc\nd"))
+        .containsExactly("0.000 s  n0: b", "0.000 s  n0: c", "0.000 s  n0: d");
+  }
+
+  @Test
+  void eachPlaceThatThrowsHasOneFact() {
+    transcript.raised(0, "n0", "KeyError: 1", List.of("at first"));
+    transcript.raised(0, "n0", "KeyError: 2", List.of("at first"));
+    transcript.raised(0, "n0", "KeyError: 3", List.of("at second"));
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().facts())
+        .flatMap(Fact::quotation)
+        .containsExactly("at first", "at second");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Row;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -62,7 +63,8 @@ class DownNodeTest {
     assertThat(explanation.headline().kind()).isEqualTo("late-answer");
     assertThat(explanation.headline().toString())
         .containsPattern("c\\d+'s (add|read), which was redelivered after the restart");
-    assertThat(explanation.rows().toString()).contains("is killed", "only now: it is redelivered");
+    assertThat(explanation.rows().stream().map(Row::text).toList().toString())
+        .contains("n1, n2 are killed", "only now: it is redelivered");
     assertThat(explanation.hint()).contains("below the id of init");
     assertThat(Simulation.of(COUNTER, KILLED_COUNTER).run(seed).anomalies()).isEmpty();
   }

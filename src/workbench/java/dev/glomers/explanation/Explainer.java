@@ -6,13 +6,11 @@ import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.fact.Facts;
 import dev.glomers.explanation.fact.StoreCall;
-import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.ValuePath;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.explanation.recording.Transcript.LogEntry;
 import dev.glomers.history.Anomaly;
 import dev.glomers.history.Basis;
 import dev.glomers.history.Evidence;
@@ -20,7 +18,6 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
@@ -34,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,12 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class Explainer {
   /** The {@linkplain Headline#kind kind} of a valid run that exceeds a performance limit. */
   static final String LIMIT = "limit";
-
-  private static final int MAX_LOG_LINES = 3;
-  private static final int MAX_LOG_LINE_LENGTH = 200;
-
-  /** Matches a log line that, after the node's ID, is indented or names an exception's cause. */
-  private static final Pattern REST_OF_STACK_TRACE = Pattern.compile("\\S+: (\\s|Caused by: )");
 
   private static final Set<Fact.Kind> FACTS_OF_LOCAL_BUGS =
       Set.of(Fact.Kind.VALUE_RECEIVED, Fact.Kind.VALUE_NOT_SENT, Fact.Kind.UNANSWERED);
@@ -137,26 +127,21 @@ public final class Explainer {
     ValuePath path = new ValuePath(focus);
     List<StoreCall> storeCalls = StoreCall.among(focus.serverMessages());
     List<Fact> facts = Facts.findAll(focus, path, storeCalls);
-    Waits waits = new Waits(focus);
-    List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
+    List<RecordedMessage> leads = new ArrayList<>();
     anomaly.evidence().messageIds().forEach(id -> run.message(id).ifPresent(leads::add));
     findTrigger(focus).ifPresent(leads::add);
     path.findErasure().ifPresent(erasure -> leads.addAll(erasure.exchange()));
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
     StoreWork work = new StoreWork(focus, storeCalls);
     List<RecordedMessage> slice = Slice.select(focus, path, work, facts, leads);
-    boolean lacksNeededFault =
-        simulation != null
-            && !NeededFault.isShown(slice, Timeline.rows(focus, slice, facts))
-            && NeededFault.passesWithoutFaults(simulation, run.run());
-    if (lacksNeededFault) {
+    if (simulation != null
+        && !NeededFault.isShown(focus, slice)
+        && NeededFault.passesWithoutFaults(simulation, run.run())) {
       slice = new NeededFault(focus).addTouchedExchange(slice);
     }
     addDetails.accept(slice);
     List<Row> rows = Timeline.rows(focus, slice, facts);
-    if (lacksNeededFault && !NeededFault.isShown(slice, rows)) {
-      rows = new NeededFault(focus).addFaultItself(rows);
-    }
+    Waits waits = new Waits(focus);
     List<Wait> blocked = waits.describe();
     List<Wait> blockedOrSilent =
         Stream.concat(blocked.stream(), waits.describeSilentHandlers(slice).stream()).toList();
@@ -165,7 +150,7 @@ public final class Explainer {
         rows,
         facts,
         blockedOrSilent,
-        blocked.isEmpty() && pointsToLocalState(facts) ? lastLogLines(focus) : List.of(),
+        blocked.isEmpty() && pointsToLocalState(facts) ? LogQuote.of(focus) : List.of(),
         citedLines(linesOfViolation(focus), blockedOrSilent, rows),
         Hints.choose(focus, path, kind, facts, waits));
   }
@@ -236,51 +221,6 @@ public final class Explainer {
    */
   private static boolean pointsToLocalState(List<Fact> facts) {
     return facts.stream().map(Fact::kind).allMatch(FACTS_OF_LOCAL_BUGS::contains);
-  }
-
-  /**
-   * Returns what the failing node logged last, unless the anomaly already quotes its stderr. If the
-   * log ends with the stack trace of a recorded Java or JavaScript exception, the result is the
-   * start of that trace.
-   */
-  private static List<String> lastLogLines(Focus focus) {
-    List<LogEntry> entries =
-        focus.run().transcript().log().stream()
-            .filter(entry -> focus.failingNode().filter(entry.node()::equals).isPresent())
-            .filter(entry -> entry.timeNanos() <= focus.endNanos() && focus.violator().isEmpty())
-            .toList();
-    List<String> lastLines =
-        entries.stream()
-            .skip(Math.max(0, entries.size() - MAX_LOG_LINES))
-            .map(Explainer::quote)
-            .toList();
-    return entries.stream()
-        .filter(entry -> !REST_OF_STACK_TRACE.matcher(entry.text()).lookingAt())
-        .reduce((earlier, later) -> later)
-        .flatMap(entry -> quoteException(entry, focus.run().transcript()))
-        .orElse(lastLines);
-  }
-
-  /**
-   * Quotes a log line with its innermost frames, if the line names an exception of Java or
-   * JavaScript. Their stack traces end with the outermost frames, which say nothing about the
-   * cause.
-   *
-   * <p>Exceptions are recorded with a delay, so the line is matched by its text. Two exceptions
-   * with the same text can therefore be confused, and an exception at the very end of a run is
-   * missing.
-   */
-  private static Optional<List<String>> quoteException(LogEntry line, Transcript transcript) {
-    return transcript.errors().stream()
-        .filter(error -> line.text().equals(error.node() + ": " + error.text()))
-        .filter(error -> error.frames().stream().anyMatch(frame -> frame.startsWith("at ")))
-        .reduce((earlier, later) -> later)
-        .map(error -> Stream.concat(Stream.of(quote(line)), error.frames().stream()).toList());
-  }
-
-  private static String quote(LogEntry entry) {
-    String firstLine = entry.text().lines().findFirst().orElse("");
-    return Phrases.time(entry.timeNanos()) + "  " + BodyText.cut(firstLine, MAX_LOG_LINE_LENGTH);
   }
 
   private static List<CitedLine> citedLines(

@@ -16,9 +16,8 @@ import java.util.stream.Stream;
  * @param rows the few messages and faults that led to the anomaly, in the order of their times
  * @param facts the facts that hold. Rows refer to them by their numbers, counted from 1.
  * @param waits the places at which goroutines or Java stages were still waiting at the end
- * @param log the last lines that the failing node logged before the anomaly or, if those lines end
- *     with a recorded Java or JavaScript stack trace, the start of that trace; empty unless the
- *     lines may help
+ * @param log the last lines that the failing node logged before the anomaly; empty unless the lines
+ *     may help
  * @param source the cited lines of the nodes' source code
  * @param hint advice that often helps with such a failure, and that the run does not prove; may be
  *     empty

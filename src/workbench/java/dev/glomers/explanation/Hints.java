@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.ValuePath;
+import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.network.ThreadDump.Activity;
@@ -16,8 +17,8 @@ import java.util.function.Predicate;
 /**
  * Chooses the one hint of an explanation. A hint says what usually helps; the run does not prove
  * it. A pause supplies the hint first, then a blocked thread, then a missing handler, then a
- * violation of the protocol, then a fact, and last the kind of the anomaly. Many explanations have
- * no hint, which is better than a hint about another bug.
+ * violation of the protocol, then a lost set-up, then a fact, and last the kind of the anomaly.
+ * Many explanations have no hint, which is better than a hint about another bug.
  *
  * <p>A hint uses the terms of a language only if the run shows that the node is written in it.
  */
@@ -49,6 +50,7 @@ final class Hints {
         .or(() -> forMissingHandler(focus))
         .or(() -> ProtocolHints.choose(focus))
         .or(() -> kind.gravity() == Gravity.BROKEN_PROTOCOL ? kind.hint() : Optional.empty())
+        .or(() -> forLostSetUp(focus, path, factKinds))
         .or(() -> new FactHints(focus, path).choose(facts))
         .or(kind::hint)
         .orElse("");
@@ -66,6 +68,25 @@ final class Hints {
                     .filter(call::endsAfterArrivalOf)
                     .noneMatch(isNotSupported))
         .map(call -> "Write the handler of " + call.type() + ".");
+  }
+
+  /**
+   * Finds a node that has received the undelivered value after a restart, and so without set-up.
+   */
+  private static Optional<String> forLostSetUp(Focus focus, ValuePath path, List<Fact.Kind> facts) {
+    if (facts.isEmpty() || !SILENCE.containsAll(facts)) {
+      return Optional.empty();
+    }
+    for (RecordedMessage receipt : path.receipts()) {
+      long startNanos = focus.run().lastStartNanos(receipt.dest(), receipt.arrivedNanos());
+      Optional<Call> setUp = focus.run().setUpOf(receipt.dest());
+      if (setUp.isPresent() && setUp.get().endNanos() < startNanos) {
+        return Optional.of(
+            "After its restart, %s got init again, but no second %s. Store the neighbors durably, or derive them from init."
+                .formatted(receipt.dest(), setUp.get().type()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> forWaits(Focus focus, List<Fact.Kind> facts, Waits waits) {

@@ -2,21 +2,19 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.recording.RecordedMessage;
-import dev.glomers.explanation.recording.Transcript.FaultEvent;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.world.CannotSimulateException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the fault to show for a failure that needs a fault, although the {@link Slice} shows none.
- * The rows then gain the exchange that a fault has touched and the sender's next step. If no fault
- * has touched a message, as when a clock jumps, they gain the fault itself.
+ * Finds the effect to show for a failure that needs a fault, although the {@link Slice} shows no
+ * effect of one. The rows then gain the exchange that a fault has touched and the sender's next
+ * step.
  */
 final class NeededFault {
   private final Focus focus;
@@ -39,11 +37,11 @@ final class NeededFault {
     }
   }
 
-  /** Returns whether some messages and their rows show any fault. */
-  static boolean isShown(List<RecordedMessage> messages, List<Row> rows) {
+  /** Returns whether the effect of a fault is evident from some messages, or is an outage. */
+  static boolean isShown(Focus focus, List<RecordedMessage> messages) {
     return messages.stream().anyMatch(NeededFault::isTouched)
-        || rows.stream()
-            .anyMatch(row -> row instanceof Row.FaultEdge || row instanceof Row.NodeEvent);
+        || focus.run().transcript().transitions().stream()
+            .anyMatch(transition -> !transition.name().equals("started"));
   }
 
   private static boolean isTouched(RecordedMessage message) {
@@ -96,37 +94,5 @@ final class NeededFault {
             later ->
                 !firstCause.isFromClient() || focus.run().firstCauseOf(later).equals(firstCause))
         .findFirst();
-  }
-
-  /** Adds the last fault that began before the anomaly, preferably at its node, and its end. */
-  List<Row> addFaultItself(List<Row> rows) {
-    List<FaultEvent> events =
-        focus.run().transcript().faultEvents().stream()
-            .filter(event -> event.timeNanos() <= focus.endNanos())
-            .toList();
-    Optional<FaultEvent> start =
-        events.stream()
-            .filter(FaultEvent::isStart)
-            .max(
-                Comparator.comparing(this::namesFailingNode)
-                    .thenComparingLong(FaultEvent::timeNanos));
-    List<Row> result = new ArrayList<>();
-    if (start.isPresent()) {
-      events.stream()
-          .skip(events.indexOf(start.get()))
-          .filter(event -> event.fault().equals(start.get().fault()))
-          .limit(2)
-          .forEach(event -> result.add(new Row.FaultEdge(event)));
-    }
-    result.addAll(rows);
-    result.sort(Comparator.comparingLong(Row::timeNanos));
-    return result;
-  }
-
-  private boolean namesFailingNode(FaultEvent event) {
-    return focus
-        .failingNode()
-        .filter(List.of(event.text().split("[^\\w.-]+"))::contains)
-        .isPresent();
   }
 }

@@ -61,7 +61,7 @@ public sealed interface Row {
   /** A late delivery to a node or a client, or a preemption inside a node. */
   record Note(long timeNanos, String node, String text, List<SourceLine> stack) implements Row {}
 
-  /** The start or the end of a fault of the network. */
+  /** The start or the end of a fault other than a kill or a pause. */
   record FaultEdge(Transcript.FaultEvent event) implements Row {
     @Override
     public long timeNanos() {
@@ -75,9 +75,26 @@ public sealed interface Row {
   }
 
   /**
-   * A kill, restart, pause or resumption of a node, with a text such as {@code n0 is killed}.
+   * A kill, restart, pause or resumption of one or more nodes.
    *
-   * @param isRunning whether the node runs after this event
+   * @param transition {@code killed}, {@code started}, {@code paused} or {@code resumed}
    */
-  record NodeEvent(long timeNanos, String node, String text, boolean isRunning) implements Row {}
+  record NodeEvent(long timeNanos, List<String> nodes, String transition) implements Row {
+    /** Returns whether the nodes run after this event. */
+    public boolean isRunning() {
+      return transition.equals("started") || transition.equals("resumed");
+    }
+
+    @Override
+    public String text() {
+      boolean isOne = nodes.size() == 1;
+      String verb =
+          switch (transition) {
+            case "started" -> isOne ? "restarts" : "restart";
+            case "resumed" -> isOne ? "resumes" : "resume";
+            default -> (isOne ? "is " : "are ") + transition;
+          };
+      return String.join(", ", nodes) + " " + verb;
+    }
+  }
 }

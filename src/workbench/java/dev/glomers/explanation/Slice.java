@@ -1,5 +1,7 @@
 package dev.glomers.explanation;
 
+import static java.util.function.Predicate.not;
+
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Subject;
@@ -29,8 +31,9 @@ import java.util.stream.Stream;
 
 /**
  * Selects the few messages of a run that led to an anomaly. The calls of the focus, the messages
- * that facts cite and the leads always appear. Further messages are added in the order of their
- * importance while there is room, and a message that keeps repeating appears only twice.
+ * that facts cite and the leads always appear, and so do all calls of a small run. Further messages
+ * are added in the order of their importance while there is room, and a message that keeps
+ * repeating appears only twice.
  *
  * <p>Each offer answers a question that the reader of an explanation would ask next. An earlier
  * offer can take room from a later one, but never removes a message.
@@ -46,12 +49,13 @@ import java.util.stream.Stream;
  * Which amount may have missed that node?       offerLastDrops
  * What did the nodes do for these requests?     offerEffects
  * What do the nodes send in the background?     BackgroundWork.examples
- * To whom should a silent node have sent?       offerSetUp
+ * To whom should a silent node have sent?       RecordedRun.setUpOf
  * </pre>
  */
 final class Slice {
   private static final int MAX_MESSAGES = 16;
   private static final int MAX_REPETITIONS = 2;
+  private static final int MAX_CALLS_OF_SMALL_RUN = 8;
 
   /** The most direct causes of a message that are shown, besides the request that began them. */
   private static final int MAX_CAUSES = 2;
@@ -81,8 +85,7 @@ final class Slice {
   /**
    * Returns the selected messages in the order of sending.
    *
-   * @param leads the messages that a node handled just before it crashed, broke the protocol or
-   *     blocked on a lock
+   * @param leads the messages that a node handled just before it crashed or broke the protocol
    */
   static List<RecordedMessage> select(
       Focus focus, ValuePath path, StoreWork work, List<Fact> facts, List<RecordedMessage> leads) {
@@ -126,15 +129,39 @@ final class Slice {
           .forEach(example -> slice.offer(example.exchange()));
     }
     if (facts.stream().anyMatch(fact -> Hints.SILENCE.contains(fact.kind()))) {
-      path.source().ifPresent(source -> slice.offerSetUp(source.node()));
+      path.source()
+          .flatMap(source -> focus.run().setUpOf(source.node()))
+          .ifPresent(setUp -> slice.offer(setUp.request().exchange()));
     }
-    focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
-    // The steps of a proof always appear too. They come last, so that they take no offer's room.
+
+    // These messages always appear too. They come last, so that they take no offer's room.
+    slice.addSmallRun();
     Set<Operation> proof = focus.evidence().proof().keySet();
     focus.run().calls().stream()
         .filter(call -> call.request().operation().filter(proof::contains).isPresent())
         .forEach(call -> call.request().exchange().forEach(slice::add));
     return List.copyOf(slice.selected);
+  }
+
+  /**
+   * Adds all calls until the anomaly if they are few, and all messages between servers too if they
+   * fit. A final call that only looks at another node cannot have caused the anomaly.
+   */
+  private void addSmallRun() {
+    List<RecordedMessage> requests =
+        run.calls().stream()
+            .filter(call -> call.isOfMainPhase() || isAtFailingNode(call))
+            .map(Call::request)
+            .filter(request -> request.operation().isPresent() && focus.precedesEnd(request))
+            .toList();
+    if (requests.size() <= MAX_CALLS_OF_SMALL_RUN) {
+      requests.forEach(request -> request.exchange().forEach(this::add));
+      addIfRoom(focus.serverMessages().stream().filter(not(selected::contains)).toList());
+    }
+  }
+
+  private boolean isAtFailingNode(Call call) {
+    return focus.failingNode().equals(Optional.of(call.node()));
   }
 
   private Shape shapeOf(RecordedMessage message) {
@@ -188,8 +215,7 @@ final class Slice {
    */
   private void offerNearestDrop(ValuePath path) {
     Map<String, Long> receiptNanosByNode = new HashMap<>();
-    Stream.concat(path.source().map(Call::request).stream(), path.carriers().stream())
-        .filter(RecordedMessage::hasArrived)
+    path.receipts()
         .forEach(
             carrier -> receiptNanosByNode.merge(carrier.dest(), carrier.arrivedNanos(), Math::min));
     ToLongFunction<RecordedMessage> distance =
@@ -349,14 +375,5 @@ final class Slice {
 
   private boolean hasKey(RecordedMessage message) {
     return focus.subject().key().isPresent() && focus.subject().sharesKeyWith(message);
-  }
-
-  /** Offers the request, such as {@code topology}, that told a node to whom it should send. */
-  private void offerSetUp(String node) {
-    run.calls().stream()
-        .filter(call -> call.node().equals(node) && call.request().operation().isEmpty())
-        .filter(call -> !call.type().equals("init"))
-        .findFirst()
-        .ifPresent(call -> offer(call.request().exchange()));
   }
 }

@@ -6,7 +6,6 @@ import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.FieldChange;
 import dev.glomers.explanation.recording.RecordedMessage;
-import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Preemption;
 import dev.glomers.support.text.Phrases;
 import dev.glomers.workload.Gravity;
@@ -14,16 +13,13 @@ import dev.glomers.workload.evidence.ProtocolViolation;
 import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Turns the messages of a slice, and the faults that touched them, into rows. */
+/** Turns the messages of a slice, their delays and the faults of the run into rows. */
 final class Timeline {
   /** The columns that remain of 80 after a row's time, its indentation and its arrow. */
   private static final int ROW_LENGTH = 63;
@@ -31,15 +27,8 @@ final class Timeline {
   private static final int MIN_LABEL_LENGTH = 34;
   private static final int MAX_CHANGED_FIELDS = 4;
 
-  /** The most rows each for faults, for kills and pauses, and for delays. The latest are kept. */
-  private static final int MAX_EVENTS_OF_A_KIND = 4;
-
-  private static final Map<String, String> TRANSITION_TEXTS =
-      Map.of(
-          "killed", "is killed",
-          "started", "restarts",
-          "paused", "is paused",
-          "resumed", "resumes");
+  /** The most rows each for late arrivals and for late replies of stores. The latest are kept. */
+  private static final int MAX_DELAYS = 4;
 
   private final Focus focus;
   private final List<RecordedMessage> messages;
@@ -54,8 +43,8 @@ final class Timeline {
   /** Returns the rows in the order of their times. */
   static List<Row> rows(Focus focus, List<RecordedMessage> messages, List<Fact> facts) {
     Timeline timeline = new Timeline(focus, messages, facts);
-    List<Row> rows = new ArrayList<>(latest(timeline.faultRows()));
-    rows.addAll(latest(timeline.nodeRows()));
+    List<Row> rows =
+        new ArrayList<>(new FaultRows(focus.run().transcript()).select(focus, messages));
     rows.addAll(
         latest(
             messages.stream().filter(timeline::arrivedLate).map(Timeline::toArrivalRow).toList()));
@@ -77,7 +66,7 @@ final class Timeline {
   }
 
   private static List<Row> latest(List<Row> rows) {
-    return rows.subList(Math.max(0, rows.size() - MAX_EVENTS_OF_A_KIND), rows.size());
+    return rows.subList(Math.max(0, rows.size() - MAX_DELAYS), rows.size());
   }
 
   private Row toRow(RecordedMessage message) {
@@ -231,50 +220,5 @@ final class Timeline {
 
   private static String nameOf(RecordedMessage message) {
     return message.src() + "'s " + message.type();
-  }
-
-  /** Returns the start of each fault that dropped a message, and its end if that came in time. */
-  private List<Row> faultRows() {
-    List<Transcript.FaultEvent> edges = focus.run().transcript().faultEvents();
-    Set<Transcript.FaultEvent> shown = new LinkedHashSet<>();
-    for (RecordedMessage message : messages) {
-      List<Transcript.FaultEvent> ofFault =
-          edges.stream()
-              .filter(edge -> message.dropReason().filter(edge.fault()::equals).isPresent())
-              .toList();
-      Optional<Transcript.FaultEvent> start =
-          ofFault.stream()
-              .filter(edge -> edge.isStart() && edge.timeNanos() <= message.droppedNanos())
-              .reduce((earlier, later) -> later);
-      start.ifPresent(shown::add);
-      ofFault.stream()
-          .filter(edge -> start.isPresent() && !edge.isStart())
-          .filter(edge -> edge.timeNanos() >= message.droppedNanos())
-          .findFirst()
-          .filter(edge -> edge.timeNanos() <= focus.endNanos())
-          .ifPresent(shown::add);
-    }
-    return shown.stream().<Row>map(Row.FaultEdge::new).toList();
-  }
-
-  /**
-   * Returns the kills, restarts and pauses of the slice's nodes between its first row and its end.
-   */
-  private List<Row> nodeRows() {
-    List<Row> rows = new ArrayList<>();
-    Set<String> startedNodes = new HashSet<>();
-    for (Transcript.Transition transition : focus.run().transcript().transitions()) {
-      String node = transition.node();
-      boolean isFirstStart = startedNodes.add(node);
-      if (!isFirstStart
-          && messages.stream().anyMatch(message -> message.involves(node))
-          && transition.timeNanos() >= messages.get(0).sentNanos()
-          && transition.timeNanos() <= focus.endNanos()) {
-        String text = node + " " + TRANSITION_TEXTS.get(transition.name());
-        boolean isRunning = List.of("started", "resumed").contains(transition.name());
-        rows.add(new Row.NodeEvent(transition.timeNanos(), node, text, isRunning));
-      }
-    }
-    return rows;
   }
 }

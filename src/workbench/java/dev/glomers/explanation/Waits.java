@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the threads that were blocked at the end of a run, and what ran before they blocked. */
+/** Finds the threads that were blocked at the end of a run. */
 final class Waits {
   private static final int MAX_PLACES = 4;
 
@@ -219,60 +219,5 @@ final class Waits {
 
   boolean hasActivity(Activity activity) {
     return stacksByPlace.keySet().stream().anyMatch(place -> place.activity() == activity);
-  }
-
-  /**
-   * Returns the first message whose thread waits for a lock, and what its node did last before that
-   * wait. A lock does not record its holder, but the code that ran last is the first suspect.
-   */
-  List<RecordedMessage> messagesBeforeLockWait() {
-    Optional<RecordedMessage> firstWaiter =
-        stacksByPlace.values().stream()
-            .flatMap(List::stream)
-            .filter(Waits::waitsForLock)
-            .flatMap(stack -> causeOf(stack).stream())
-            .filter(cause -> !cause.type().equals("init") || cause.reply().isEmpty())
-            .min(Comparator.comparingLong(RecordedMessage::arrivedNanos));
-    if (firstWaiter.isEmpty()) {
-      return List.of();
-    }
-    RecordedMessage waiter = firstWaiter.get();
-    List<RecordedMessage> messages = new ArrayList<>(List.of(waiter));
-    Optional<RecordedMessage> lastSent = findLastSentBefore(waiter);
-    lastSent.ifPresent(
-        last -> {
-          messages.addAll(last.exchange());
-          focus.run().causeOf(last).ifPresent(cause -> messages.addAll(cause.exchange()));
-        });
-    // A handler that keeps the lock may have sent nothing.
-    focus.run().messages().stream()
-        .filter(message -> message.dest().equals(waiter.dest()))
-        .filter(message -> message.arrivedNanos() < waiter.arrivedNanos())
-        .max(Comparator.comparingLong(RecordedMessage::arrivedNanos))
-        .filter(received -> lastSent.filter(received::arrivedBefore).isEmpty())
-        .filter(received -> !received.isFromClient() || received.operation().isPresent())
-        .ifPresent(messages::add);
-    return List.copyOf(messages);
-  }
-
-  /**
-   * Finds the last message that the waiter's node sent before the waiter arrived, or on behalf of a
-   * request that was already in progress then. The waiter itself is such a request.
-   */
-  private Optional<RecordedMessage> findLastSentBefore(RecordedMessage waiter) {
-    return focus.run().messages().stream()
-        .filter(message -> message.src().equals(waiter.dest()))
-        .filter(message -> !message.origin().stack().isEmpty())
-        .filter(message -> !waiter.arrivedBefore(message) || servesEarlierRequest(message, waiter))
-        .reduce((earlier, later) -> later);
-  }
-
-  private boolean servesEarlierRequest(RecordedMessage message, RecordedMessage waiter) {
-    return focus
-        .run()
-        .causeOf(message)
-        .filter(request -> request.arrivedNanos() <= waiter.arrivedNanos())
-        .filter(request -> request.reply().filter(reply -> reply.id() < message.id()).isEmpty())
-        .isPresent();
   }
 }

@@ -11,7 +11,7 @@
  *
  *  0.103 s  c2 → n0 read
  *           ...
- *  0.112 s  c3 → n0 add delta=3 NO REPLY (1)                        a lead, cited by fact 1
+ *  0.112 s  c3 → n0 add delta=3 NO REPLY (1)                        cited by fact 1
  * 15.113 s  c5 → n0 add delta=1 NO REPLY                            the call of the focus
  *
  * (1) From 0.112 s on, n0 received 2 add requests from clients      fact
@@ -27,10 +27,11 @@
  *       checker names the add that timed out.
  *   <li>A <i>fact</i> is a numbered statement that has been checked on the recorded messages. A
  *       <i>hint</i> is only advice, and {@code FactHints} says when a fact justifies one.
- *   <li>A <i>lead</i> is a message that a node handled just before it crashed, broke the protocol
- *       or blocked on a lock. Here the first add is the first request whose handler blocked.
+ *   <li>A <i>lead</i> is a message that a node handled just before it crashed or broke the
+ *       protocol.
  *   <li>The <i>slice</i> is the set of messages that are shown, one in each row: the calls of the
- *       focus, the leads, the messages that facts cite, and related messages while there is room.
+ *       focus, the leads, the messages that facts cite, all calls of a small run, and related
+ *       messages while there is room.
  * </ul>
  *
  * <h2>The steps</h2>
@@ -44,7 +45,7 @@
  *   <li>The package {@code focus} finds the clients' calls and the value that the anomaly is about.
  *   <li>The package {@code fact} checks which facts hold around those calls.
  *   <li>{@code Slice} selects the few messages that led to the anomaly, with examples from {@code
- *       BackgroundWork}. {@code Timeline} turns them and the faults that touched them into rows.
+ *       BackgroundWork}. {@code Timeline} turns them into rows, and adds the {@code FaultRows}.
  *   <li>{@code Waits} adds the lines at which goroutines are blocked, and {@code Hints} at most one
  *       hint. A caller may add the text of the cited lines with {@code SourceFiles}.
  * </ol>

@@ -34,9 +34,9 @@ class SequenceDiagramTest {
           message("n1", "n0", "gossip", "DROPPED"),
           new Row.FaultEdge(
               new Transcript.FaultEvent(0, "partition", false, "partition ends", Map.of())),
-          new Row.NodeEvent(0, "n0", "n0 is killed", false),
+          new Row.NodeEvent(0, List.of("n0"), "killed"),
           message("n1", "lin-kv", "cas key=0", ""),
-          new Row.NodeEvent(0, "n0", "n0 restarts", true),
+          new Row.NodeEvent(0, List.of("n0"), "started"),
           message("n1", "n1", "tick", ""),
           message("c9", "n0", "poll", "NO REPLY"));
 

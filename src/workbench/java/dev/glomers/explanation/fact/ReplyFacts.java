@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** Checks the facts about requests that got no reply, or an error, or a misaddressed reply. */
 final class ReplyFacts {
   private static final int MIN_REPEATED_REFUSALS = 5;
+  private static final int MAX_LOGGED_ERRORS = 3;
 
   private final Focus focus;
 
@@ -30,7 +31,7 @@ final class ReplyFacts {
   }
 
   Stream<Fact> findAll() {
-    List<Optional<Fact>> facts = new ArrayList<>(List.of(findLoggedError()));
+    List<Optional<Fact>> facts = new ArrayList<>(findLoggedErrors());
     if (focus.isFullyRecorded()) {
       facts.add(findMisaddressedReply());
     }
@@ -45,14 +46,18 @@ final class ReplyFacts {
     return facts.stream().flatMap(Optional::stream);
   }
 
-  /** Finds the first exception on any node's stderr, unless the anomaly itself quotes it. */
-  private Optional<Fact> findLoggedError() {
-    String quoted = focus.evidence().description();
-    return focus.run().transcript().errors().stream()
+  /** Finds the first exception from each place, unless the anomaly itself quotes it. */
+  private List<Optional<Fact>> findLoggedErrors() {
+    Map<String, Transcript.LogEntry> firstByPlace = new LinkedHashMap<>();
+    focus.run().transcript().errors().stream()
         .filter(error -> error.timeNanos() <= focus.endNanos())
-        .findFirst()
+        .forEach(error -> firstByPlace.putIfAbsent(error.place(), error));
+    String quoted = focus.evidence().description();
+    return firstByPlace.values().stream()
+        .limit(MAX_LOGGED_ERRORS)
         .filter(error -> !quoted.contains(error.text()))
-        .flatMap(this::describeLoggedError);
+        .map(this::describeLoggedError)
+        .toList();
   }
 
   /** Marks the last message before the error that the node did not answer with a success. */

@@ -157,9 +157,7 @@ final class ValueFacts {
   private boolean isForLaterIncarnation(RecordedMessage message, Transition kill) {
     long lostNanos = message.wasDropped() ? message.droppedNanos() : message.sentNanos();
     long endNanos = message.hasArrived() ? message.arrivedNanos() : lostNanos;
-    return focus.run().transcript().transitions().stream()
-        .filter(start -> start.name().equals("started") && start.node().equals(kill.node()))
-        .anyMatch(start -> kill.timeNanos() <= start.timeNanos() && start.timeNanos() <= endNanos);
+    return focus.run().lastStartNanos(kill.node(), endNanos) >= kill.timeNanos();
   }
 
   /** Returns the calls whose data the failing call had to reflect: for a sum, the last add. */

@@ -116,6 +116,13 @@ public final class ValuePath {
         .isPresent();
   }
 
+  /** Returns the client's request with the value and the carriers, as far as they have arrived. */
+  public List<RecordedMessage> receipts() {
+    return Stream.concat(source.map(Call::request).stream(), carriers.stream())
+        .filter(RecordedMessage::hasArrived)
+        .toList();
+  }
+
   /** Returns the messages that contain the value, since its source if it has one. */
   public List<RecordedMessage> carriers() {
     return carriers;

@@ -132,6 +132,24 @@ public final class RecordedRun {
     return firstCausesById.get((int) message.id());
   }
 
+  /** Returns the request, such as {@code topology}, that told a node to whom it should send. */
+  public Optional<Call> setUpOf(String node) {
+    return calls.stream()
+        .filter(call -> call.node().equals(node) && call.request().operation().isEmpty())
+        .filter(call -> !call.type().equals("init"))
+        .findFirst();
+  }
+
+  /** Returns when the incarnation began that a node had at some time. */
+  public long lastStartNanos(String node, long timeNanos) {
+    return transcript.transitions().stream()
+        .filter(start -> start.name().equals("started") && start.node().equals(node))
+        .mapToLong(Transcript.Transition::timeNanos)
+        .filter(startNanos -> startNanos <= timeNanos)
+        .max()
+        .orElse(0);
+  }
+
   /** Returns for how long the test kept a node paused between two points in time. */
   public long pausedNanos(String node, long fromNanos, long toNanos) {
     long pausedNanos = 0;

@@ -52,7 +52,12 @@ public final class Transcript implements Trace {
    *
    * @param frames the stack trace of an exception
    */
-  public record LogEntry(long timeNanos, String node, String text, List<String> frames) {}
+  public record LogEntry(long timeNanos, String node, String text, List<String> frames) {
+    /** Identifies the mistake behind an exception, whatever data the exception's text quotes. */
+    public String place() {
+      return frames.isEmpty() ? text : text.split(":", 2)[0] + frames.get(0);
+    }
+  }
 
   /** The recorded messages. The index of each is its {@linkplain RecordedMessage#id ID}. */
   private final List<RecordedMessage> messages = new ArrayList<>();

@@ -65,7 +65,7 @@ final class Lanes {
         names.add(message.src());
         names.add(message.dest());
       } else if (row instanceof Row.NodeEvent event) {
-        names.add(event.node());
+        names.addAll(event.nodes());
       } else if (row instanceof Row.Note note) {
         names.add(note.node());
       }

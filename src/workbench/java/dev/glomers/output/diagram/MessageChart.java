@@ -228,15 +228,18 @@ final class MessageChart {
   }
 
   private void drawNodeEvent(Row.NodeEvent event) {
-    int x = lanes.positionOf(event.node());
+    int labelLeft = event.nodes().stream().mapToInt(lanes::positionOf).min().orElseThrow() + GAP;
     drawTime(event);
-    drawBetweenLanes(event.text(), event.isRunning() ? "bold" : "bad bold", x + GAP, 0);
+    drawBetweenLanes(event.text(), event.isRunning() ? "bold" : "bad bold", labelLeft, 0);
     y += 3;
-    foreground.line(event.isRunning() ? "event with-client" : "event failed", x - 8, y, x + 8, y);
-    if (event.isRunning()) {
-      endOutage(event.node());
-    } else {
-      outageTops.putIfAbsent(event.node(), y);
+    for (String node : event.nodes()) {
+      int x = lanes.positionOf(node);
+      foreground.line(event.isRunning() ? "event with-client" : "event failed", x - 8, y, x + 8, y);
+      if (event.isRunning()) {
+        endOutage(node);
+      } else {
+        outageTops.putIfAbsent(node, y);
+      }
     }
     y += ROW_GAP;
   }
