@@ -108,7 +108,8 @@ public final class CheckSession {
         () -> {
           CheckOutcome outcome = checker.check(rerun);
           if (outcome instanceof CheckResult result) {
-            new CheckReport(out, result).print(hintCount, searchTime);
+            CheckReport report = new CheckReport(out, result);
+            report.print(hintCount, searchTime, files.replaceKnownTasks(report.tasks()));
           }
           return outcome.exitStatus();
         });

@@ -12,7 +12,6 @@ import dev.glomers.check.selection.CheckResult;
 import dev.glomers.check.selection.PartStatus;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.output.terminal.Stty;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.session.beans.QuarkusStarter;
@@ -78,15 +77,16 @@ class CheckReportTest {
   }
 
   private static List<String> reportOn(PartStatus status) {
-    return reportOn(status, allParts.askedParts(), /* hintCount= */ 0);
+    return reportOn(status, allParts.askedParts(), /* hintCount= */ 0, List.of());
   }
 
-  private static List<String> reportOn(PartStatus status, List<Part> askedParts, int hintCount) {
+  private static List<String> reportOn(
+      PartStatus status, List<Part> askedParts, int hintCount, List<String> knownTasks) {
     CheckResult result =
         new CheckResult(allParts.spec(), allParts.shownParts(), askedParts, List.of(status));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result)
-        .print(hintCount, Duration.ZERO);
+        .print(hintCount, Duration.ZERO, knownTasks);
     return bytes.toString(UTF_8).lines().toList();
   }
 
@@ -105,7 +105,7 @@ class CheckReportTest {
     PartStatus status =
         new PartStatus(
             kafka.part(), kafka.programName(), kafka.isBean(), pass, kafka.origin(), List.of());
-    return unwrap(reportOn(status, List.of(kafka.part()), hintCount));
+    return unwrap(reportOn(status, List.of(kafka.part()), hintCount, List.of()));
   }
 
   private static String unwrap(List<String> lines) {
@@ -114,20 +114,58 @@ class CheckReportTest {
 
   @ParameterizedTest
   @MethodSource("partNumbers")
-  void lastScreenHoldsTheTaskTheFileAndTheAnomaly(String number) {
+  void taskPrecedesTheFailureWhichIsStatedOnce(String number) {
     PartStatus status = statusOf(number);
-    List<String> report = reportOn(number);
-    int rowsAbovePrompt = Stty.rows() - 1;
+    String headline = status.result().finding().orElseThrow().headline();
 
-    List<String> screen =
-        report.subList(Math.max(0, report.size() - rowsAbovePrompt), report.size());
-
-    assertThat(unwrap(screen))
-        .contains(
+    assertThat(unwrap(reportOn(number)))
+        .containsSubsequence(
             StatusText.titleOf(status.part()),
             unwrap(StatusText.taskOf(status.part(), Layout.current())),
             "Node.java",
-            status.result().finding().orElseThrow().headline());
+            headline)
+        .containsOnlyOnce("FAILED")
+        .containsOnlyOnce(headline);
+  }
+
+  @Test
+  void knownTaskIsRepeatedOnlyWithTheHints() {
+    PartStatus kafka = statusOf("5a");
+    List<Part> asked = allParts.askedParts();
+    List<String> known = List.of("5a-kafka");
+
+    assertThat(unwrap(reportOn(kafka, asked, /* hintCount= */ 0, known)))
+        .doesNotContain("Part 5a", "- Keep a committed offset")
+        .contains("Rule: Serve every request");
+    assertThat(unwrap(reportOn(kafka, asked, /* hintCount= */ 1, known))).contains("Part 5a");
+  }
+
+  @Test
+  void tasksOfTheLastReportWithAnyAreKnown(@TempDir Path cache) {
+    FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(cache)));
+
+    assertThat(files.replaceKnownTasks(List.of("1-echo", "4-g-counter"))).isEmpty();
+    files.replaceKnownTasks(List.of());
+    assertThat(files.replaceKnownTasks(List.of("1-echo"))).containsExactly("1-echo", "4-g-counter");
+    assertThat(files.replaceKnownTasks(List.of("4-g-counter"))).containsExactly("1-echo");
+  }
+
+  /** The heights give room for all of the finding, for its rows, and for only some of them. */
+  @ParameterizedTest
+  @ValueSource(ints = {40, 11, 8})
+  void lastScreenHasTheAnomalyTheRowsAndTheCommandAndNothingIsLost(int height) {
+    Finding finding = statusOf("3a").result().finding().orElseThrow();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    FindingPrinter.print(new Console(new PrintStream(bytes, true, UTF_8)), finding, height);
+    List<String> lines = bytes.toString(UTF_8).lines().toList();
+
+    List<String> screen = lines.subList(Math.max(0, lines.size() - height), lines.size());
+
+    assertThat(unwrap(screen)).contains(finding.headline(), "to reproduce:");
+    assertThat(unwrap(height > 8 ? screen : lines)).contains("→ n0 read", "error 10");
+    assertThat(unwrap(lines))
+        .containsOnlyOnce("to visualize:")
+        .containsOnlyOnce("throw new RpcException");
   }
 
   @ParameterizedTest
@@ -144,7 +182,7 @@ class CheckReportTest {
             kafka.origin(),
             kafka.otherPrograms());
 
-    assertThat(unwrap(reportOn(status))).containsSubsequence("your program:", fileName);
+    assertThat(unwrap(reportOn(status))).containsSubsequence("FAILED:", fileName);
   }
 
   @Test
@@ -209,9 +247,7 @@ class CheckReportTest {
   }
 
   @Test
-  void tableHasNoEmptyRowsAndNoEmptyColumns() {
-    assertThat(unwrap(reportOn("1")))
-        .contains("part result 1-echo FAILED")
-        .doesNotContain("2-unique-ids", "msgs/op", "book");
+  void reportWithoutAFigureOfTheUserHasNoTable() {
+    assertThat(unwrap(reportOn("3d"))).doesNotContain("part result", "msgs/op", "book");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.glomers.check.report.CheckReport;
+import dev.glomers.check.report.LiveReport;
 import dev.glomers.check.selection.PartStatus.Origin;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.session.course.Course;
@@ -55,8 +56,11 @@ class CheckTest {
 
   private static String printed(CheckResult result) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result)
-        .print(0, Duration.ZERO);
+    Console out = new Console(new PrintStream(bytes, true, UTF_8));
+    result.answers().stream()
+        .filter(PartStatus::isCurrent)
+        .forEach(status -> new LiveReport(out).finished(status, result.askedParts().size() == 1));
+    new CheckReport(out, result).print(0, Duration.ZERO, List.of());
     return bytes.toString(UTF_8).replaceAll("\\s+", " ");
   }
 
@@ -90,7 +94,9 @@ class CheckTest {
     CheckResult result = machine.check("1");
 
     assertThat(result.exitStatus()).isEqualTo(ExitStatus.OK);
-    assertThat(printed(result)).contains("1-echo weak", "a value is lost", "32 bits");
+    assertThat(printed(result))
+        .contains("1-echo weak", "32 bits")
+        .containsOnlyOnce("a value is lost");
   }
 
   @Test
@@ -436,14 +442,14 @@ class CheckTest {
 
   @ParameterizedTest
   @CsvSource({"SYNTAX, syntax error, ERROR", "BUG, to reproduce, TEST_FAILED"})
-  void oneMistakeIsExplainedOnceBesideTheTable(String mistake, String text, ExitStatus status)
+  void oneMistakeIsExplainedOnceAndNamesAllItsParts(String mistake, String text, ExitStatus status)
       throws IOException {
     machine.write(FILE, "go=node");
     machine.writeGoNode("node", mistake);
 
     CheckResult result = machine.check("all");
 
-    assertThat(printed(result)).containsOnlyOnce(text).contains("6c-txn", "6b, 6c");
+    assertThat(printed(result)).containsOnlyOnce(text).contains("6b, 6c");
     assertThat(result.exitStatus()).isEqualTo(status);
     assertThat(machine.builds).hasSizeLessThanOrEqualTo(2);
   }

@@ -344,7 +344,7 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
   }
 
   @Override
-  public void finished(PartStatus status) {}
+  public void finished(PartStatus status, boolean isOnlyPart) {}
 
   @Override
   public void beforeRetest(CheckResult partInProgress) {

@@ -43,7 +43,7 @@ class GuessedProgramsTest {
   private String outputOf(String argument, Duration searchTime) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), machine.check(argument))
-        .print(0, searchTime);
+        .print(0, searchTime, List.of());
     return bytes.toString(UTF_8).replace("\\\n", "");
   }
 
@@ -339,7 +339,7 @@ class GuessedProgramsTest {
 
     machine.writeGoNode("broadcast-2", "solves:3b");
 
-    assertThat(outputOf("")).contains("3c-broadcast no verdict");
+    assertThat(outputOf("")).contains("3c-broadcast has no verdict");
   }
 
   @Test

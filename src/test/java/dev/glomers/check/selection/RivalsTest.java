@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ class RivalsTest {
   private String outputOf(String argument) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), machine.check(argument))
-        .print(0, Duration.ZERO);
+        .print(0, Duration.ZERO, List.of());
     return bytes.toString(UTF_8);
   }
 
@@ -195,7 +196,7 @@ class RivalsTest {
     machine.writeGoNode("broadcast-new", "");
     machine.check("3a");
 
-    assertThat(outputOf("")).contains("3a-broadcast no verdict");
+    assertThat(outputOf("")).contains("3a-broadcast has no verdict");
   }
 
   @ParameterizedTest

@@ -9,10 +9,12 @@ import dev.glomers.part.Part;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.support.files.Directories;
+import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,21 @@ public final class FindingFiles {
   /** Returns the file in which a simulated failure is to be saved for {@code --replay}. */
   Path savedFailureOf(Part part) throws IOException {
     return directory().resolve(part + ".json");
+  }
+
+  /** Remembers the parts whose tasks a report has, and returns those of the last such report. */
+  public List<String> replaceKnownTasks(List<String> parts) {
+    if (cache.isEmpty() || parts.isEmpty()) {
+      return List.of();
+    }
+    Path file = cache.get().resolve("known-tasks");
+    List<String> known = FileSnapshot.readStart(file).lines().toList();
+    try {
+      TextFiles.replace(file, String.join("\n", parts));
+    } catch (IOException notWritable) {
+      // The next report then states the tasks again.
+    }
+    return known;
   }
 
   /** Returns whether the files go to a project's cache. */

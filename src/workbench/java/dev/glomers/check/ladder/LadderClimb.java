@@ -416,7 +416,7 @@ public final class LadderClimb {
   private Outcome awaitOnce(Trial trial) throws IOException {
     Outcome outcome = planner.await(trial);
     search.count(outcome);
-    result.noteHandlerFailures(outcome);
+    result.noteErrors(outcome);
     return outcome;
   }
 }

@@ -61,7 +61,8 @@ public sealed interface PartResult {
   /**
    * The nodes have broken a rule of the challenge, or have exceeded one of its limits.
    *
-   * @param handlerFailures a sentence for each distinct failure of a bean's handler
+   * @param handlerFailures a sentence for each distinct failure of a bean's handler that the
+   *     finding does not show
    * @param doubt is present if the failure counts only if a native build fails too
    */
   record Failed(

@@ -32,6 +32,7 @@ final class ResultBuilder {
   private final Ladder ladder;
   private final FailureExplainer explainer;
   private final HandlerFailures handlerFailures = new HandlerFailures();
+  private final FailedRequests failedRequests = new FailedRequests();
   private final List<Outcome> harderFailures = new ArrayList<>();
 
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
@@ -60,9 +61,10 @@ final class ResultBuilder {
     }
     // The measurements of a wrong solution mean nothing.
     Figures figures = failure.isIncorrect() ? Figures.NONE : failure.run().measured();
+    Finding finding = explainer.explain(failure, summary);
     return new Failed(
-        explainer.explain(failure, summary),
-        handlerFailures.describe(),
+        finding,
+        handlerFailures.describeExcept(finding.report().explanation().facts()),
         figures,
         PlatformDoubt.about(failure, runner));
   }
@@ -100,6 +102,7 @@ final class ResultBuilder {
     }
     List<String> failures = handlerFailures.describe();
     caveats.addAll(failures);
+    caveats.addAll(failedRequests.describe());
     return new Passed(
         Verdict.worstOf(official.stream().map(Outcome::verdict)),
         runner.isSimulated(),
@@ -177,8 +180,13 @@ final class ResultBuilder {
     harderFailures.add(failure);
   }
 
-  void noteHandlerFailures(Outcome outcome) {
-    if (runner.runsBeans() && !ladder.hasFewerNodes(outcome.trial())) {
+  /** Notes the errors of a run, which a passing run can have too. */
+  void noteErrors(Outcome outcome) {
+    if (ladder.hasFewerNodes(outcome.trial())) {
+      return;
+    }
+    failedRequests.count(outcome);
+    if (runner.runsBeans()) {
       handlerFailures.count(outcome.transcript());
       // A failed run usually ends the part, whose report then names the handlers' failures.
       if (!outcome.hasFailed()) {

@@ -1,30 +1,25 @@
 package dev.glomers.check.report;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.glomers.check.ladder.Finding;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.check.ladder.PartResult.Failed;
-import dev.glomers.check.ladder.PartResult.NoProgram;
 import dev.glomers.check.ladder.PartResult.Passed;
 import dev.glomers.check.ladder.PartResult.Undecided;
 import dev.glomers.check.ladder.PartResult.Untested;
 import dev.glomers.check.selection.CheckResult;
 import dev.glomers.check.selection.PartStatus;
-import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.output.terminal.Stty;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Prints the results of a finished check in full: as a whole, or one section at a time. */
@@ -33,36 +28,55 @@ public record CheckReport(Console out, CheckResult result) {
    * Prints the table and each problem.
    *
    * @param searchTime the value of {@code --search}, without which a rare failure would not recur
+   * @param knownTasks the names of the parts whose tasks the user has just read
    */
-  public void print(int hintCount, Duration searchTime) {
+  public void print(int hintCount, Duration searchTime, Collection<String> knownTasks) {
     List<String> searchOption =
         searchTime.isZero()
             ? List.of()
             : List.of("--search", Math.max(1, searchTime.toSeconds()) + "s");
     ProgressTable.ofAnswers(out, result).print(searchOption);
     List<List<PartStatus>> problems = groupByCause(result.unsolved());
-    if (problems.size() == 1 && problems.get(0).get(0).result() instanceof Failed) {
-      printOnlyFailure(problems.get(0), hintCount, searchOption);
-      return;
-    }
-    List<PartStatus> shown =
-        problems.isEmpty()
-            ? result.focus().filter(status -> status.result().finding().isPresent()).stream()
-                .toList()
-            : problems.stream().map(group -> group.get(0)).toList();
-    for (PartStatus status : shown) {
-      // A build error has nothing to do with the task.
-      if (!(status.result().explained() instanceof Untested)) {
-        printRules(status);
-        printTask(status.part());
+    List<String> hints =
+        result
+            .focus()
+            .filter(status -> getsHints(status, hintCount))
+            .map(status -> describeHints(status, hintCount, searchOption))
+            .orElse(List.of());
+    List<String> conclusion = describeConclusion(problems);
+    // The prompt needs the last row.
+    int height = Stty.rows() - hints.size() - conclusion.size() - 1;
+    for (List<PartStatus> group : problems) {
+      PartStatus status = group.get(0);
+      if (needsTask(status) && (hintCount > 0 || !knownTasks.contains(status.part().name()))) {
+        printTaskAndRules(status);
       }
-      printExplanation(status);
+      printExplanation(status, height);
     }
-    result
-        .focus()
-        .filter(status -> getsHints(status, hintCount))
-        .ifPresent(status -> printHints(status, hintCount, searchOption));
-    printConclusion(problems);
+    if (problems.isEmpty()) {
+      // The live report has described the pass, so only its weakness is left.
+      result
+          .focus()
+          .flatMap(status -> status.result().finding())
+          .ifPresent(weakness -> FindingPrinter.print(out, weakness, height));
+    }
+    hints.forEach(out::println);
+    StatusText.describeSuccess(result).ifPresent(out::printParagraph);
+    out.printBold(conclusion);
+  }
+
+  /** Returns the names of the parts whose tasks belong to this report. */
+  public List<String> tasks() {
+    return groupByCause(result.unsolved()).stream()
+        .map(group -> group.get(0))
+        .filter(CheckReport::needsTask)
+        .map(status -> status.part().name())
+        .toList();
+  }
+
+  /** A build error has nothing to do with the task. */
+  private static boolean needsTask(PartStatus status) {
+    return !(status.result().explained() instanceof Untested);
   }
 
   /**
@@ -74,44 +88,7 @@ public record CheckReport(Console out, CheckResult result) {
       boolean hasOwnHint = pass.finding().flatMap(Finding::spoiler).isPresent();
       return pass.isWeak() && (hasOwnHint || hintCount > 0);
     }
-    return !(status.result().explained() instanceof Untested);
-  }
-
-  /**
-   * Prints the one failure that the user has to work on, so that the last screen holds the task,
-   * the program's name and the anomaly. If the explanation would push the task off the screen, the
-   * task follows the explanation, and the last lines repeat the anomaly.
-   *
-   * @param group the parts that the failure has broken
-   */
-  private void printOnlyFailure(List<PartStatus> group, int hintCount, List<String> searchOption) {
-    PartStatus status = group.get(0);
-    Consumer<CheckReport> taskFirst =
-        report -> {
-          report.printTask(status.part());
-          report.printExplanation(status);
-          report.printHints(status, hintCount, searchOption);
-          if (group.size() > 1) {
-            report.printConclusion(List.of(group));
-          }
-        };
-    printRules(status);
-    // The task begins with an empty line, which may scroll away to make room for the prompt.
-    if (countLines(taskFirst) <= Stty.rows()) {
-      taskFirst.accept(this);
-    } else {
-      printExplanation(status);
-      printTask(status.part());
-      Layout.current().item("  your program: " + status.programName()).forEach(out::println);
-      printHints(status, hintCount, searchOption);
-      printConclusion(List.of(group));
-    }
-  }
-
-  private long countLines(Consumer<CheckReport> sections) {
-    ByteArrayOutputStream draft = new ByteArrayOutputStream();
-    sections.accept(new CheckReport(new Console(new PrintStream(draft, true, UTF_8)), result));
-    return draft.toString(UTF_8).lines().count();
+    return needsTask(status);
   }
 
   /** Prints the table with a row for each part of the course, even if it has no result yet. */
@@ -119,87 +96,67 @@ public record CheckReport(Console out, CheckResult result) {
     new ProgressTable(out, result, result.shownParts()).print(List.of());
   }
 
-  void printTaskAndRules(Part part) {
-    printTask(part);
-    printRules(part, StatusText.rulesOf(part));
-  }
-
-  private void printTask(Part part) {
+  /** Prints the task and the rules, except for the broken rule, which the explanation states. */
+  void printTaskAndRules(PartStatus status) {
+    Part part = status.part();
     out.println("");
     out.printBold(List.of(StatusText.titleOf(part)));
     StatusText.taskOf(part, Layout.current()).forEach(out::println);
-  }
-
-  /** Prints the rules of a part, except for the broken rule, which the explanation states. */
-  private void printRules(PartStatus status) {
     String brokenRule =
         status
             .result()
             .finding()
             .map(finding -> finding.report().explanation().headline().rule())
             .orElse("");
-    List<String> rules = new ArrayList<>(StatusText.rulesOf(status.part()));
-    rules.removeIf(brokenRule::startsWith);
-    printRules(status.part(), rules);
-  }
-
-  private void printRules(Part part, List<String> rules) {
-    if (!rules.isEmpty()) {
-      out.printParagraph("These rules apply to part " + Course.numberOf(part) + ":");
-      rules.forEach(rule -> Layout.current().paragraph("- ", rule).forEach(out::println));
+    for (String rule : StatusText.rulesOf(part)) {
+      if (!brokenRule.startsWith(rule)) {
+        Layout.current().paragraph("- ", rule).forEach(out::println);
+      }
     }
   }
 
   /**
    * Prints the compiler's messages or the explanation of a run, and what they mean for the part.
+   *
+   * @param height the number of lines that will remain on the screen
    */
-  void printExplanation(PartStatus status) {
+  void printExplanation(PartStatus status, int height) {
     if (status.result().explained() instanceof Untested untested) {
       out.printSection(untested.buildOutput());
     }
     out.printParagraph(StatusText.describe(status));
     if (status.result() instanceof Untested untested) {
       out.printSection(untested.correctedLines());
-    }
-    status.result().finding().ifPresent(finding -> printFinding(status, finding));
-    out.printSection(status.otherPrograms());
-  }
-
-  private void printFinding(PartStatus status, Finding finding) {
-    Layout layout = Layout.current();
-    FailureReport report = finding.reportWithoutSpoiler();
-    // The sentence above has named the test, so only another run, such as a shrunk one, needs a
-    // title.
-    if (report.isOfAnotherRun()) {
-      layout.item(report.title()).forEach(out::println);
-    }
-    report.printWithoutTitle(out);
-    finding.describeRunFiles(layout).forEach(out::println);
-    finding.describeUnitTest(layout).forEach(out::println);
-    if (status.result() instanceof Failed failed) {
+    } else if (status.result() instanceof Failed failed) {
       failed.handlerFailures().forEach(text -> out.printParagraph("In these tests, " + text));
     }
+    List<String> others = status.otherPrograms();
+    int room = others.isEmpty() ? height : height - others.size() - 1;
+    status.result().finding().ifPresent(finding -> FindingPrinter.print(out, finding, room));
+    out.printSection(others);
   }
 
-  private void printHints(PartStatus status, int count, List<String> searchOption) {
-    HintGiver hints = new HintGiver(out, status);
+  private List<String> describeHints(PartStatus status, int count, List<String> searchOption) {
+    HintGiver hints = new HintGiver(status);
+    List<String> lines = new ArrayList<>();
     for (int i = 0; i < count && hints.hasNext(); i++) {
-      hints.printNext();
+      lines.addAll(hints.takeNext());
     }
     if (hints.hasNext()) {
       List<String> options = new ArrayList<>(List.of("--hints", Integer.toString(count + 1)));
       options.addAll(searchOption);
-      out.printCommand("for a hint:", result.commandFor(status.part(), options));
+      String command = result.commandFor(status.part(), options);
+      lines.addAll(CommandLayout.labeled("for a hint:", command, Layout.current()));
     } else {
-      hints.printWalkthrough();
+      lines.addAll(hints.describeWalkthrough());
     }
+    return lines;
   }
 
-  /** Repeats the verdicts, because the explanations are often taller than the screen. */
-  private void printConclusion(List<List<PartStatus>> problems) {
-    StatusText.describeSuccess(result).ifPresent(out::printParagraph);
+  /** Lists the verdicts if there are several, because their explanations fill many screens. */
+  private List<String> describeConclusion(List<List<PartStatus>> problems) {
     Layout layout = Layout.current().forProse();
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(List.of(""));
     for (List<PartStatus> group : problems) {
       String parts =
           group.stream()
@@ -209,16 +166,16 @@ public record CheckReport(Console out, CheckResult result) {
       if (first instanceof Undecided) {
         String advice = "No verdict on %s: choose its program with one of the lines above.";
         lines.addAll(layout.item(advice.formatted(parts)));
-      } else if (first.finding().isPresent()) {
-        lines.addAll(layout.item("FAILED " + parts + ": " + first.finding().get().headline()));
-      } else if (!(first instanceof NoProgram) && result.unsolved().size() > 1) {
-        lines.addAll(layout.item("No verdict on " + parts + "."));
+      } else if (result.unsolved().size() > 1) {
+        lines.addAll(
+            layout.item(
+                first
+                    .finding()
+                    .map(finding -> "FAILED " + parts + ": " + finding.headline())
+                    .orElse("No verdict on " + parts + ".")));
       }
     }
-    if (!lines.isEmpty()) {
-      out.println("");
-      out.printBold(lines);
-    }
+    return lines.size() > 1 ? lines : List.of();
   }
 
   /** Groups the parts that one mistake has broken, so that the mistake is explained only once. */

@@ -8,6 +8,7 @@ import dev.glomers.check.selection.CheckResult;
 import dev.glomers.check.selection.PartStatus;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Stty;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
 import dev.glomers.support.text.Notice;
@@ -15,6 +16,9 @@ import java.util.List;
 
 /** Prints each pass while the check goes on. A failure waits for the end, to stay on the screen. */
 public record LiveReport(Console out) implements Check.Listener {
+  /** The notice of a retest and the status line take this many lines below an explanation. */
+  private static final int LINES_OF_NOTICE = 4;
+
   @Override
   public void notice(String text) {
     Notice.print(text);
@@ -32,7 +36,7 @@ public record LiveReport(Console out) implements Check.Listener {
   @Override
   public void beforeRetest(CheckResult partInProgress) {
     PartStatus status = partInProgress.focus().orElseThrow();
-    new CheckReport(out, partInProgress).printExplanation(status);
+    new CheckReport(out, partInProgress).printExplanation(status, Stty.rows() - LINES_OF_NOTICE);
     String part = Course.numberOf(status.part());
     out.printParagraph("The earlier parts are tested again, because their inputs have changed.");
     out.printCommand(
@@ -40,13 +44,14 @@ public record LiveReport(Console out) implements Check.Listener {
   }
 
   @Override
-  public void finished(PartStatus status) {
+  public void finished(PartStatus status, boolean isOnlyPart) {
     if (status.result() instanceof Passed pass) {
       Layout layout = Layout.current().forProse();
       layout.item(StatusText.describe(status)).forEach(out::println);
-      pass.finding().map(Finding::headline).stream()
-          .flatMap(headline -> layout.item("  " + headline).stream())
-          .forEach(out::println);
+      // The report on a single part explains the weakness.
+      if (!isOnlyPart && pass.finding().isPresent()) {
+        layout.item("  " + pass.finding().get().headline()).forEach(out::println);
+      }
       pass.caveats().forEach(caveat -> layout.item("  " + caveat).forEach(out::println));
     }
   }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of the parts' results, with the user's figures beside the textbook's and the official
- * limits. If no row has a figure, the table has only its first two columns.
+ * limits. Without a figure of the user, it is a plain list of results.
  *
  * <pre>
  *                                     msgs/op         median ms            max ms
@@ -50,44 +50,54 @@ final class ProgressTable {
   /** The parts that get a row. */
   private final List<Part> parts;
 
-  /** The figures for which the terminal has room, or none if their columns would be empty. */
+  /** The figures for which the terminal has room, or none if the user has no such figure. */
   private final List<Figure> figures;
 
   ProgressTable(Console out, CheckResult result, List<Part> parts) {
     this.out = out;
     this.result = result;
     this.parts = parts;
+    figures = figuresOf(result);
+  }
+
+  private static List<Figure> figuresOf(CheckResult result) {
     int count = (Layout.current().width() - LABELS_WIDTH) / FIGURE_WIDTH;
     List<Figure> fitting = FIGURES.subList(0, Math.min(count, FIGURES.size()));
     boolean hasFigures =
-        parts.stream()
-            .flatMap(part -> fitting.stream().map(figure -> cellsOf(result, part, figure)))
-            .anyMatch(cells -> !cells.isBlank());
-    figures = hasFigures ? fitting : List.of();
+        result.statuses().stream()
+            .map(status -> status.result().figures())
+            .flatMap(own -> fitting.stream().map(figure -> format(own, figure)))
+            .anyMatch(ProgressTable::isNotable);
+    return hasFigures ? fitting : List.of();
   }
 
-  /** Creates the table of those parts that the user has asked about and that have a result. */
+  /**
+   * Creates the table of those parts that the user has asked about and that have a result. A list
+   * without figures leaves out the results of this check, which the report states in sentences.
+   */
   static ProgressTable ofAnswers(Console out, CheckResult result) {
+    CheckResult asked = result.ofAskedParts();
+    boolean hasFigures = !figuresOf(asked).isEmpty();
     List<Part> parts =
-        result.answers().stream()
+        asked.answers().stream()
             .filter(status -> !(status.result() instanceof NoProgram))
+            .filter(status -> hasFigures || !status.isCurrent())
             .map(PartStatus::part)
             .toList();
-    return new ProgressTable(out, result.ofAskedParts(), parts);
+    return new ProgressTable(out, asked, parts);
   }
 
   /** Prints the table. The options are those without which a weakness might not recur. */
   void print(List<String> options) {
-    if (parts.isEmpty()) {
-      return;
+    if (!parts.isEmpty()) {
+      out.println("");
+      if (!figures.isEmpty()) {
+        printHeading("", "", figure -> ("%" + FIGURE_WIDTH + "s").formatted(figure));
+        printHeading("part", "result", unused -> FIGURE_FORMAT.formatted("you", "book", "limit"));
+      }
+      parts.forEach(this::printRow);
+      printLegend();
     }
-    out.println("");
-    if (!figures.isEmpty()) {
-      printHeading("", "", figure -> ("%" + FIGURE_WIDTH + "s").formatted(figure));
-    }
-    printHeading("part", "result", unused -> FIGURE_FORMAT.formatted("you", "book", "limit"));
-    parts.forEach(this::printRow);
-    printLegend();
     printCommands(options);
   }
 
@@ -149,13 +159,17 @@ final class ProgressTable {
   }
 
   /** Most parts have no latency, and some no messages. Their zeros would hide the other figures. */
+  private static boolean isNotable(String cell) {
+    return !cell.isEmpty() && !cell.equals("0");
+  }
+
   private static String cellsOf(CheckResult result, Part part, Figure figure) {
     Figures own =
         result.statusOf(part).map(status -> status.result().figures()).orElse(Figures.NONE);
     Figures textbook = Course.lessonOf(part).map(Lesson::textbook).orElse(Figures.NONE);
     List<String> cells =
         Stream.of(own, textbook, part.limit()).map(each -> format(each, figure)).toList();
-    return cells.stream().allMatch(cell -> cell.isEmpty() || cell.equals("0"))
+    return cells.stream().noneMatch(ProgressTable::isNotable)
         ? " ".repeat(FIGURE_WIDTH)
         : FIGURE_FORMAT.formatted(cells.toArray());
   }
@@ -181,7 +195,7 @@ final class ProgressTable {
     };
   }
 
-  private static String labelOf(PartResult result) {
+  static String labelOf(PartResult result) {
     return switch (result.verdict()) {
       case PASSED -> isWeak(result) ? "weak" : "passed";
       case INCONCLUSIVE -> "inconclusive";

@@ -27,7 +27,7 @@ final class StatusText {
     Part part = status.part();
     String program = status.programName();
     if (status.result() instanceof Passed pass) {
-      return "%s %s: %s".formatted(part, labelOf(pass), describePass(status, pass));
+      return "%s %s: %s".formatted(part, ProgressTable.labelOf(pass), describePass(status, pass));
     } else if (status.result() instanceof Failed failed) {
       return "%s FAILED: %s".formatted(part, describeProblem(program, failed));
     } else if (status.result() instanceof Untested untested) {
@@ -49,13 +49,12 @@ final class StatusText {
     return "%s ran %s, and %s.".formatted(program, where(failure.isSimulated()), failure.summary());
   }
 
-  private static String labelOf(Passed pass) {
-    return pass.verdict() == Verdict.INCONCLUSIVE ? "is inconclusive" : "passed";
-  }
-
   private static String describePass(PartStatus status, Passed pass) {
+    // The label of a weak part does not say that the part has passed.
+    String verb = ProgressTable.isWeak(pass) ? "passed" : "ran";
     String ran =
-        "%s ran %s (%s)".formatted(status.programName(), where(pass.isSimulated()), pass.basis());
+        "%s %s %s (%s)"
+            .formatted(status.programName(), verb, where(pass.isSimulated()), pass.basis());
     return ran + pass.finding().map(finding -> ", but " + finding.summary()).orElse("") + ".";
   }
 

@@ -40,6 +40,9 @@ public final class WatchLoop {
   /** A canceled check needs a moment to kill its processes. */
   private static final long MAX_WAIT_AFTER_CANCEL_MILLIS = 3000;
 
+  /** The list of the keys and the cursor take this many lines below an explanation. */
+  private static final int LINES_OF_KEYS = 4;
+
   private final Checker checker;
   private final Console out;
   private final FindingFiles files;
@@ -165,8 +168,8 @@ public final class WatchLoop {
     }
     PartStatus focus = shown.focus().get();
     switch (key) {
-      case 'e' -> report.printExplanation(focus);
-      case 't' -> report.printTaskAndRules(focus.part());
+      case 'e' -> report.printExplanation(focus, Stty.rows() - LINES_OF_KEYS);
+      case 't' -> report.printTaskAndRules(focus);
       case 'h' -> printHint(focus);
       case 'd' -> focus.result().finding().ifPresent(finding -> openDiagram(focus, finding));
       default -> {
@@ -178,15 +181,15 @@ public final class WatchLoop {
 
   /** The hints go on where they stopped, as long as the failure calls for the same hints. */
   private void printHint(PartStatus focus) {
-    HintGiver fromTheStart = new HintGiver(out, focus);
+    HintGiver fromTheStart = new HintGiver(focus);
     if (hints == null || !hints.hasSameHintsAs(fromTheStart)) {
       hints = fromTheStart;
     }
     if (hints.hasNext()) {
-      hints.printNext();
+      hints.takeNext().forEach(out::println);
     }
     if (!hints.hasNext()) {
-      hints.printWalkthrough();
+      hints.describeWalkthrough().forEach(out::println);
     }
   }
 

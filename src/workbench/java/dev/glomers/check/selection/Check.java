@@ -44,7 +44,7 @@ public final class Check {
   /** Receives what the user should see before the check has ended. */
   public interface Listener extends BuildPipeline.Listener {
     /** Receives each part that the check has tested, as soon as the part has its result. */
-    void finished(PartStatus status);
+    void finished(PartStatus status, boolean isOnlyPart);
 
     /** Receives the unsolved part in progress, if the check still has to test earlier parts. */
     default void beforeRetest(CheckResult partInProgress) {}
@@ -284,7 +284,7 @@ public final class Check {
           part,
           program.get(),
           new ResultOfBuild(status.result(), status.origin(), tested.inputs()));
-      listener.finished(status);
+      listener.finished(status, request.parts().size() == 1);
     }
     return status;
   }

@@ -22,23 +22,34 @@ public record ExplanationPrinter(Layout layout) {
     return layout.forProse().item(label + ": " + headline.sentence());
   }
 
-  /** Returns all that follows the headline's sentence. An empty line precedes each section. */
+  /** Returns the lines that belong below the headline's sentence, such as a stack trace. */
+  public List<String> details(Headline headline) {
+    return quote(headline.details());
+  }
+
+  public List<String> rule(Headline headline) {
+    return labeled("Rule: ", headline.rule());
+  }
+
+  /** Returns all that follows the headline's sentence. */
   public List<String> body(Explanation explanation) {
-    List<String> lines = new ArrayList<>(quote(explanation.headline().details()));
-    List<String> ruleAndHint = new ArrayList<>(labeled("Rule: ", explanation.headline().rule()));
+    List<String> lines = new ArrayList<>(details(explanation.headline()));
+    lines.addAll(sections(explanation));
+    return lines;
+  }
+
+  /** Returns all that follows the headline's details. An empty line precedes each section. */
+  public List<String> sections(Explanation explanation) {
+    List<String> ruleAndHint = new ArrayList<>(rule(explanation.headline()));
     ruleAndHint.addAll(labeled("Hint: ", explanation.hint()));
-    Stream.of(
+    return Stream.of(
             rows(explanation.rows()),
             findings(explanation),
             source(explanation.source()),
             ruleAndHint)
         .filter(section -> !section.isEmpty())
-        .forEachOrdered(
-            section -> {
-              lines.add("");
-              lines.addAll(section);
-            });
-    return lines;
+        .flatMap(section -> Stream.concat(Stream.of(""), section.stream()))
+        .toList();
   }
 
   private List<String> labeled(String label, String text) {
@@ -109,7 +120,7 @@ public record ExplanationPrinter(Layout layout) {
     return lines;
   }
 
-  private List<String> source(List<CitedLine> source) {
+  public List<String> source(List<CitedLine> source) {
     List<CitedLine> withText = source.stream().filter(cited -> !cited.text().isEmpty()).toList();
     int nameWidth =
         withText.stream().mapToInt(cited -> cited.line().toString().length()).max().orElse(0);

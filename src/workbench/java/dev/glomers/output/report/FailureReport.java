@@ -1,10 +1,12 @@
 package dev.glomers.output.report;
 
 import dev.glomers.explanation.Explanation;
+import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.sweep.Sweep;
+import java.util.List;
 
 /**
  * What a command prints about a test that did not pass: the explanation of one run, and the
@@ -52,20 +54,23 @@ public record FailureReport(
   /** Prints an empty line and the report. */
   public void print(Console out) {
     out.printSection(Layout.current().item(title));
-    printWithoutTitle(out);
-  }
-
-  /** Prints the explanation and the commands. */
-  public void printWithoutTitle(Console out) {
     ExplanationPrinter printer = new ExplanationPrinter(Layout.current());
     out.printBold(printer.headline(explanation.headline()));
     printer.body(explanation).forEach(out::println);
-    if (!replayCommand.isEmpty()) {
-      out.println("");
-      out.printCommand(isExactReplay ? "to reproduce:" : "to try again:", replayCommand);
-    }
-    if (!visualizeCommand.isEmpty()) {
-      out.printCommand("to visualize:", visualizeCommand);
-    }
+    out.printSection(describeReplay());
+    describeVisualizer().forEach(out::println);
+  }
+
+  /** Returns the lines of the command that repeats the run, if there is such a command. */
+  public List<String> describeReplay() {
+    return labeled(isExactReplay ? "to reproduce:" : "to try again:", replayCommand);
+  }
+
+  public List<String> describeVisualizer() {
+    return labeled("to visualize:", visualizeCommand);
+  }
+
+  private static List<String> labeled(String label, String command) {
+    return command.isEmpty() ? List.of() : CommandLayout.labeled(label, command, Layout.current());
   }
 }

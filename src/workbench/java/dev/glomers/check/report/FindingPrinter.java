@@ -1,0 +1,66 @@
+package dev.glomers.check.report;
+
+import dev.glomers.check.ladder.Finding;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.output.report.ExplanationPrinter;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Layout;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Prints a finding so that the last screen has its anomaly, its rows and the command that repeats
+ * its run. Nothing is left out. If the finding is taller than the screen, the other commands and
+ * the source lines move to the top. If the rest is still too tall, the anomaly follows its rows.
+ */
+final class FindingPrinter {
+  private FindingPrinter() {}
+
+  /** Prints a finding, whose end is shown in a given number of lines. */
+  static void print(Console out, Finding finding, int height) {
+    Layout layout = Layout.current();
+    ExplanationPrinter printer = new ExplanationPrinter(layout);
+    FailureReport report = finding.reportWithoutSpoiler();
+    Explanation explanation = report.explanation().withoutRule();
+    List<String> headline = printer.headline(explanation.headline());
+    List<String> details = printer.details(explanation.headline());
+    List<String> replay = report.describeReplay();
+    List<String> otherCommands = new ArrayList<>(report.describeVisualizer());
+    otherCommands.addAll(finding.describeRunFiles(layout));
+    otherCommands.addAll(finding.describeUnitTest(layout));
+    // An empty line precedes the commands.
+    int room = height - headline.size() - details.size() - replay.size() - 1;
+
+    out.printSection(printer.rule(report.explanation().headline()));
+    List<String> sections = printer.sections(explanation);
+    List<String> lastCommands = new ArrayList<>(replay);
+    if (sections.size() + otherCommands.size() <= room) {
+      lastCommands.addAll(otherCommands);
+    } else {
+      out.printSection(otherCommands);
+      List<String> source = printer.source(explanation.source());
+      if (!source.isEmpty()) {
+        out.printParagraph("The explanation below cites these lines:");
+        source.forEach(out::println);
+      }
+      sections = printer.sections(explanation.withoutSource());
+    }
+    out.println("");
+    // The verdict has named the test, so only another run, such as a shrunk one, needs a title.
+    if (report.isOfAnotherRun()) {
+      layout.item(report.title()).forEach(out::println);
+    }
+    boolean fits = sections.size() <= room;
+    if (!fits) {
+      sections.forEach(out::println);
+      out.println("");
+    }
+    out.printBold(headline);
+    details.forEach(out::println);
+    if (fits) {
+      sections.forEach(out::println);
+    }
+    out.printSection(lastCommands);
+  }
+}
