@@ -79,6 +79,11 @@ var actions = map[string]func(operand string) error{
 	"id-from-mkdir": func(path string) error {
 		return useFreeSlot(path, func(slot string) error { return os.Mkdir(slot, 0o755) })
 	},
+	"id-with-temp": func(string) error { return errorOf(os.CreateTemp("", "habit-*.lock")) },
+	"id-with-logs": makeDirectoryThatMayExist,
+	"id-with-state": func(path string) error {
+		return errors.Join(os.MkdirAll(path, 0o755), os.WriteFile(path+"/state", nil, 0o644))
+	},
 }
 
 func logTo(path string, flags int) error {

@@ -2,8 +2,8 @@
 // is never exact, so only a native build can decide a failure while a node has a doubt. A valid run
 // keeps its verdict, which distinguishes a doubt from a refusal.
 
-/** Finds the word "lock" in a path. */
-const LOCK = /(?<![a-z])lock/i;
+/** Each step reports a node's claims. A node claims its number or its role among the first ones. */
+const MAX_CLAIMS = 20;
 
 /** The doubts about one node during one run. Recording a doubt has no effect on the guest. */
 export class Doubts {
@@ -25,6 +25,14 @@ export class Doubts {
    */
   aboutSharing = new Map();
 
+  /**
+   * The paths that the node has created by a call that fails if the path exists. Only one real node
+   * can succeed in such a call, so a path that another node has claimed too is a doubt.
+   *
+   * @type {string[]}
+   */
+  claims = [];
+
   /** Returns the first doubt, in words that follow the name of the node, or "" if there is none. */
   get first() {
     return this.#doubts.values().next().value?.description ?? "";
@@ -42,11 +50,20 @@ export class Doubts {
     }
   }
 
-  /** @param {string} path a new file or directory, which only one real node could have created */
-  addLock(path) {
-    if (LOCK.test(path)) {
-      this.aboutSharing.set(path, `created ${path}, for which real nodes would compete`);
+  /** @param {string} path */
+  addClaim(path) {
+    if (this.claims.length < MAX_CLAIMS && !this.claims.includes(path)) {
+      this.claims.push(path);
     }
+  }
+
+  /**
+   * Records that the node appends to a file. Its directories hold logs, and are no claims.
+   *
+   * @param {string} path
+   */
+  addLog(path) {
+    this.claims = this.claims.filter((claim) => !path.startsWith(claim + "/"));
   }
 
   /** @param {string} subject */
@@ -59,5 +76,30 @@ export class Doubts {
     if (this.#doubts.size > 0 && Buffer.from(stdout).includes('"init_ok"')) {
       this.#doubts = new Map([...this.#doubts].filter(([, doubt]) => !doubt.isOptional));
     }
+  }
+}
+
+/** The claims of all nodes of one run. */
+export class ClusterClaims {
+  /** @type {string[][]} */
+  #claimsByNode = [];
+
+  /** @param {number} run */
+  constructor(run) {
+    this.run = run;
+  }
+
+  /**
+   * Replaces the claims of a node, and returns its doubt about them, or "" if there is none.
+   *
+   * @param {number} node
+   * @param {string[]} claims
+   */
+  update(node, claims) {
+    this.#claimsByNode[node] = claims;
+    const contested = claims.find((path) =>
+      this.#claimsByNode.some((others, other) => other !== node && others.includes(path)),
+    );
+    return contested ? `created ${contested}, for which real nodes would compete` : "";
   }
 }

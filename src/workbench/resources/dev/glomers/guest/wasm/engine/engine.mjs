@@ -19,6 +19,7 @@ import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
+import { ClusterClaims } from "./doubts.mjs";
 import { canSwitchStacks, startOnOwnStack, startOnOwnThread } from "./suspension.mjs";
 import { readRequest, writeResult } from "./wire.mjs";
 
@@ -63,6 +64,7 @@ async function serve(program, firstRequest) {
   const nodes = [];
   const startNode = canSwitchStacks ? startOnOwnStack : startOnOwnThread;
   let stepNumber = 0;
+  let claims = new ClusterClaims(-1);
   for (let request = firstRequest; request !== undefined; request = readRequest()) {
     const node = (nodes[request.node] ??= startNode(program));
     stepNumber = (stepNumber % 1_000_000_000) + 1;
@@ -70,6 +72,11 @@ async function serve(program, firstRequest) {
     Atomics.store(progress, 0, stepNumber);
     const result = await node.step(request);
     Atomics.store(progress, 0, 0);
+    if (claims.run !== request.run) {
+      claims = new ClusterClaims(request.run);
+    }
+    const doubtAboutClaims = claims.update(request.node, result.claims);
+    result.sharingDoubt ||= doubtAboutClaims;
     writeResult(result);
   }
 }

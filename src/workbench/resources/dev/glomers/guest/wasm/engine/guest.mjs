@@ -268,6 +268,7 @@ export class Guest {
       refusal: this.refusals.first,
       doubt: this.refusals.doubts.first,
       sharingDoubt: this.refusals.doubts.aboutSharing.values().next().value ?? "",
+      claims: this.refusals.doubts.claims,
       observations: fromAdapter?.observations ?? "",
     });
   }

@@ -50,6 +50,13 @@ export class Refusals {
    */
   removedPaths = new Set();
 
+  /**
+   * The paths that the node has looked up in vain.
+   *
+   * @type {Set<string>}
+   */
+  missedPaths = new Set();
+
   /** Returns the first refused request, in words that follow "tried to", or "" if there is none. */
   get first() {
     return this.#descriptions.values().next().value ?? "";
@@ -86,6 +93,7 @@ export class Refusals {
    */
   addMissingFile(path) {
     const hostPath = this.findOnHost(path);
+    this.missedPaths.add(path);
     if (PROCESS_FILE.test(path)) {
       this.doubts.aboutSharing.set(path, `could not read ${path}`);
     }

@@ -24,6 +24,9 @@ export class PathCalls extends WasiCalls {
     if (rights & RIGHTS_TO_READ && !isLog) {
       this.guest.refusals.addRead(path);
     }
+    if (flags & DescriptorFlag.APPEND) {
+      this.guest.refusals.doubts.addLog(path);
+    }
     const stream = this.#standardStreamAt(path);
     if (!stream && (!(rights & RIGHTS_TO_READ) || openFlags & OpenFlag.EXCLUSIVE)) {
       this.files.takeOver(path);
@@ -43,7 +46,10 @@ export class PathCalls extends WasiCalls {
   path_create_directory(fd, name, length) {
     const path = this.#resolve(fd, name, length);
     this.files.create(path, true).modifiedNanos = this.guest.wallClockNanos;
-    this.guest.refusals.doubts.addLock(path);
+    // A node that looks for the directory first, as Go's MkdirAll does, only needs it to exist.
+    if (!this.guest.refusals.missedPaths.has(path)) {
+      this.guest.refusals.doubts.addClaim(path);
+    }
   }
 
   /** @type {(fd: number, name: number, length: number) => number} */
@@ -96,7 +102,7 @@ export class PathCalls extends WasiCalls {
     failUnless(inode.isDirectory || (openFlags & OpenFlag.DIRECTORY) === 0, Errno.NOTDIR);
     failUnless(!inode.isDirectory || (openFlags & OpenFlag.CREATE) === 0, Errno.ISDIR);
     if (creates && openFlags & OpenFlag.EXCLUSIVE) {
-      this.guest.refusals.doubts.addLock(path);
+      this.guest.refusals.doubts.addClaim(path);
     }
     if (creates || openFlags & OpenFlag.TRUNCATE) {
       inode.resize(0);

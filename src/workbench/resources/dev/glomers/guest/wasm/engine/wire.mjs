@@ -30,6 +30,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {string} refusal
  * @property {string} doubt
  * @property {string} sharingDoubt
+ * @property {string[]} claims stay in the engine, which compares them with those of other nodes
  * @property {string} observations
  *
  * @typedef {StepEnd & StepEffects} StepResult
