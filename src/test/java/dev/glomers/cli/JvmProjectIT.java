@@ -142,6 +142,13 @@ class JvmProjectIT {
   }
 
   @Test
+  void programThatExitsBeforeInitIsToldAboutArgumentsWhateverItPrints() throws Exception {
+    write("modes", "#!/bin/sh\necho 'choose a mode' >&2\nexit 64\n");
+
+    assertThat(check("chmod +x modes", "--bin ./modes", 2)).contains("cannot start", "1.args=");
+  }
+
+  @Test
   void programThatCannotStartHasNoVerdictAndItsCause() throws Exception {
     assertThat(check(JAVAC, "--bin java -- -cp classes Missing", 2))
         .contains("cannot start", "Missing");
