@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,9 @@ class GuessTest {
   }
 
   private void writeNode(String path) throws IOException {
-    write(path, "#!/usr/bin/env python3\n# stdin in_reply_to").toFile().setExecutable(true);
+    write(path, "#!/usr/bin/env python3\nserve(sys.stdin) # in_reply_to")
+        .toFile()
+        .setExecutable(true);
   }
 
   @Test
@@ -91,6 +94,51 @@ class GuessTest {
         .extracting(UserProgram::shortName)
         .containsExactly("EchoNode.java", "App.kt");
     assertThat(search.tools()).extracting(UserProgram::shortName).containsExactly("PurgeLogs.java");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      java | class Pump { void main() {} }        | static void main(String[] a) { new Pump().main(); } | Run
+      java | class Pump { void main() {} }        | void main() { new Thread(new Pump()::main); }       | Run
+      kt   | class Pump { fun main() {} }         | fun main() = Pump().main()                          | Run
+      java | class Pump { void main() {} }        | void main() { Pump.log(); }                         | Pump Run
+      java | class Pump { void main() {} }        | class Helper {} // see Pump.main()                  | Pump
+      java | class Pump { static void main() {} } | void main() { Pump.main(); }                        | Pump Run
+      """)
+  void instanceMainIsAProgramUnlessAnotherFileCallsIt(
+      String extension, String pump, String run, String programs) throws IOException {
+    write("pom.xml", "");
+    write("src/main/java/Pump." + extension, pump + " // in_reply_to");
+    write("src/main/java/Run." + extension, run + " // in_reply_to");
+
+    assertThat(ProgramSearch.run(root).nodes())
+        .map(node -> node.shortName().replace("." + extension, ""))
+        .containsExactlyInAnyOrder(programs.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      main.py  | from net import serve   | net/__init__.py     | from .loop import serve   | net/loop.py
+      main.py  | import src.net          | src/net/__init__.py | from . import loop        | src/net/loop.py
+      main     | import net              | net.py              | import loop               | loop.py
+      main.js  | require("./net")        | net/index.js        | require("./loop")         | net/loop.js
+      main.mjs | import n from "./n.js"  | n.js                | export * from "./loop.js" | loop.js
+      main     | require_relative "net"  | net.rb              | require "net/loop"        | net/loop.rb
+      """)
+  void scriptIsANodeIfItImportsTheProtocolThroughAPackage(
+      String script, String ofScript, String entry, String ofEntry, String protocol)
+      throws IOException {
+    write(script, "#!/usr/bin/env interpreter\n" + ofScript).toFile().setExecutable(true);
+    write(entry, ofEntry);
+    write(protocol, "in_reply_to");
+
+    assertThat(nodes()).containsExactly("--bin " + script);
   }
 
   @Test
@@ -211,22 +259,23 @@ class GuessTest {
     }
     Part part = Parts.find().get(number);
 
-    assertThat(open().candidatesFor(part, isSolved).stream().skip(1))
-        .map(rival -> rival.program().program().orElseThrow().shortName().replace("broadcast-", ""))
+    assertThat(open().rivalsOf(part, isSolved))
+        .map(rival -> rival.program().orElseThrow().shortName().replace("broadcast-", ""))
         .containsExactly(rivals.isEmpty() ? new String[0] : rivals.split(" ", -1));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "'', 1, echo.py NAMED",
-    "'', 2, one.py ANSWERS",
-    "'', 3a, broadcast.py NAMED|broadcast-old.py NAMED",
-    "'', 3b, broadcast.py BORROWED|broadcast-old.py NAMED",
-    "'', 4, two.py ATTEMPTS",
+    "'', 1, echo.py",
+    "'', 2, one.py",
+    "'', 3a, broadcast.py|broadcast-old.py",
+    "'', 3b, broadcast.py|broadcast-old.py",
+    "'', 4, two.py",
     "'', 5a, ''",
-    "3a.bin=./broadcast-old.py, 3b, broadcast-old.py CHOSEN"
+    "3a.bin=./broadcast-old.py, 3b, broadcast-old.py"
   })
-  void eachCandidateHasItsReason(String keys, String number, String expected) throws IOException {
+  void candidatesComeFromKeysPathsProbesAndSources(String keys, String number, String expected)
+      throws IOException {
     for (String name : List.of("echo.py", "broadcast.py", "broadcast-old.py", "one.py", "two.py")) {
       writeNode(name);
     }
@@ -236,8 +285,14 @@ class GuessTest {
       write(ProjectFile.NAME, keys);
     }
 
-    assertThat(open().candidatesFor(Parts.find().get(number), /* isSolved= */ true))
-        .map(each -> each.program().program().orElseThrow().shortName() + " " + each.reason())
+    Guess guess = open();
+    Part part = Parts.find().get(number);
+
+    assertThat(
+            Stream.concat(
+                guess.programOf(part).stream(),
+                guess.rivalsOf(part, /* isSolved= */ true).stream()))
+        .map(each -> each.program().orElseThrow().shortName())
         .containsExactly(expected.isEmpty() ? new String[0] : expected.split("[|]", -1));
   }
 

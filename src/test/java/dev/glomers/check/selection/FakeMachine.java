@@ -182,11 +182,11 @@ final class FakeMachine implements Builder, PartTester, Check.Listener {
     write("go.mod", "module nodes");
     write(
         directory + "/main.go",
-        "package main\n// stdin in_reply_to " + words + " \nfunc main() {}\n");
+        "package main\n// in_reply_to " + words + " \nfunc main() { serve(os.Stdin) }\n");
   }
 
   void writeScript(String path, String words) throws IOException {
-    write(path, "#!/usr/bin/env python3\n# stdin in_reply_to " + words + " \n")
+    write(path, "#!/usr/bin/env python3\nserve(sys.stdin) # in_reply_to " + words + " \n")
         .toFile()
         .setExecutable(true);
   }

@@ -147,6 +147,77 @@ class RivalsTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      // Day 1 with Maelstrom, before it reads stdin     | OK
+      /* ReadLine comes next */                          | OK
+      var title = "What Maelstrom sends to stdin"        | OK
+      import "github.com/jepsen-io/maelstrom/demo/go"    | ERROR
+      var input = open("http://a b", '"', os.Stdin)      | ERROR
+      """)
+  void programThatAnswersNothingIsARivalOnlyIfItsCodeReadsStdin(String line, ExitStatus expected)
+      throws IOException {
+    machine.writeGoNode("echo", "solves:1");
+    machine.write(
+        "day/main.go", "package main\n" + line + "\nfunc main() { println(\"echo_ok\") }");
+
+    assertThat(statusOf("1")).isEqualTo(expected);
+  }
+
+  @Test
+  void partBeyondTheCourseFailsOnlyIfEveryProgramFails() throws IOException {
+    machine.writeScript("one.py", "solves:g-set");
+    machine.writeScript("two.py", "solves:lin-kv");
+
+    assertThat(outputOf("lin-kv"))
+        .contains("no verdict", "passes:\n  lin-kv.bin=./two.py")
+        .doesNotContain("FAILED");
+    assertThat(statusOf("g-set")).isEqualTo(ExitStatus.OK);
+  }
+
+  @Test
+  void libraryStandsInForNoProgram() throws IOException {
+    machine.writeScript("base.py", "LIBRARY");
+    machine.writeScript("store.py", "solves:lin-kv \nimport base");
+
+    assertThat(statusOf("lin-kv")).isEqualTo(ExitStatus.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "spread/b.py, '', 3b.bin=spread/b.py",
+    "gossip, #!/usr/bin/env ruby, 3b.bin=./gossip",
+    "spread/b/main.go, package main; func main() {}, 3b.go=spread/b/main.go"
+  })
+  void failureOfAGuessNamesTheSkippedProgramsThatMayBeMeant(String path, String start, String line)
+      throws IOException {
+    machine.writeScript("broadcast.py", "solves:3a");
+    machine.write("pom.xml", "");
+    machine.write(path, start + "\n\"broadcast_ok\"");
+
+    assertThat(outputOf("3a")).doesNotContain("skipped");
+    assertThat(outputOf("3b")).containsSubsequence("FAILED:", "skipped", "\n  " + line + "\n");
+    append("3b.bin=./broadcast.py");
+    assertThat(outputOf("3b")).contains("FAILED:").doesNotContain("skipped");
+  }
+
+  @Test
+  void failureNamesNoLibraryTestToolOrProgramOfAnotherPart() throws IOException {
+    machine.writeScript("broadcast.py", "solves:3a \nimport handlers");
+    for (String path : List.of("handlers.py", "test_broadcast.py", "drafts/e.js", "kafka.js")) {
+      machine.write(path, "'broadcast_ok'");
+    }
+    machine
+        .write("broadcast/plot.py", "#!/usr/bin/env python3\n'broadcast'")
+        .toFile()
+        .setExecutable(true);
+
+    assertThat(outputOf("3b")).contains("FAILED:").doesNotContain("skipped");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "template, SYNTAX, echo, OK",
     "cmd/skeleton, dies:1, node, OK",

@@ -1,13 +1,12 @@
 package dev.glomers.check.guess;
 
-import dev.glomers.check.guess.Candidate.Reason;
 import dev.glomers.check.guess.Probes.Probe;
+import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -26,30 +25,18 @@ import java.util.stream.Stream;
 final class Discovery {
   private final ProjectFile usersKeys;
   private final ProgramSearch search;
-  private final List<UserProgram> nodes;
   private final Probes probes;
   private final DryRun.Runner dryRunner;
   private final ProgramNames names;
   private final Map<UserProgram, Probe> results = new HashMap<>();
   private final Map<UserProgram, DryRun.Result> dryRuns = new HashMap<>();
 
-  Discovery(
-      ProjectFile usersKeys,
-      ProgramSearch search,
-      List<UserProgram> nodes,
-      Probes probes,
-      DryRun.Runner dryRunner) {
+  Discovery(ProjectFile usersKeys, ProgramSearch search, Probes probes, DryRun.Runner dryRunner) {
     this.usersKeys = usersKeys;
     this.search = search;
-    this.nodes = new ArrayList<>(nodes);
     this.probes = probes;
     this.dryRunner = dryRunner;
     names = new ProgramNames(usersKeys.root());
-  }
-
-  /** Returns the nodes, without those that have turned out to be tools or libraries. */
-  List<UserProgram> nodes() {
-    return List.copyOf(nodes);
   }
 
   /**
@@ -62,14 +49,9 @@ final class Discovery {
     }
     DryRun.Result result = dryRuns.getOrDefault(node, DryRun.Result.SAFE);
     if (result.isTool()) {
-      markAsTool(node);
+      search.markAsTool(node);
     }
     return result;
-  }
-
-  private void markAsTool(UserProgram node) {
-    nodes.remove(node);
-    search.markAsTool(node);
   }
 
   /** Probes the nodes whose paths name no challenge, if a challenge's first part is still open. */
@@ -80,10 +62,6 @@ final class Discovery {
     }
   }
 
-  void probeAll() throws IOException {
-    probe(node -> true);
-  }
-
   /** Verifies the guess that a node is for a challenge, and looks further if the node is not. */
   void verify(UserProgram node, String challenge) throws IOException {
     if (!results.containsKey(node)
@@ -91,7 +69,7 @@ final class Discovery {
       probe(node::equals);
     }
     if (answersOnlyOthers(node, challenge)) {
-      probeAll();
+      probe(each -> true);
     }
   }
 
@@ -109,7 +87,7 @@ final class Discovery {
       results.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
       // A quiet script that nothing imports may be a node that has lost its call of main().
       if ((result.isEmpty() && search.isImportedByAnotherScript(node)) || isLeftover(node)) {
-        markAsTool(node);
+        search.markAsTool(node);
       }
     }
   }
@@ -122,7 +100,7 @@ final class Discovery {
     return probeOf(node).answered().isEmpty()
         && !names.namesAnyChallenge(node)
         && names.namesTemplateOrTool(node)
-        && !nodes.stream().allMatch(names::namesTemplateOrTool);
+        && !search.nodes().stream().allMatch(names::namesTemplateOrTool);
   }
 
   /** Returns the guessed programs by the numbers of their parts. */
@@ -145,12 +123,16 @@ final class Discovery {
     return guesses;
   }
 
-  /** Returns the strongest evidence that a candidate is for the challenge of a part. */
-  Reason reasonFor(UserProgram node, Lesson lesson) {
-    if (isNamedFor(node, lesson.challenge())) {
-      return Reason.NAMED;
+  /** Returns the guesses without those nodes that have only ever failed a challenge's probe. */
+  Map<String, UserProgram> evidentGuesses() {
+    Map<String, UserProgram> guesses = guesses();
+    for (Lesson lesson : Course.lessons()) {
+      String challenge = lesson.challenge();
+      guesses.computeIfPresent(
+          lesson.number(),
+          (part, node) -> isNamedFor(node, challenge) || answers(node, challenge) ? node : null);
     }
-    return answers(node, lesson.challenge()) ? Reason.ANSWERS : Reason.ATTEMPTS;
+    return guesses;
   }
 
   /**
@@ -164,7 +146,9 @@ final class Discovery {
     return Stream.of(
             select(node -> named.contains(node) || (answers(node, challenge) && !isNamed(node))),
             select(node -> answers(node, challenge)),
-            select(node -> isBrokenFor(node, challenge) && (nodes.size() == 1 || !isNamed(node))))
+            select(
+                node ->
+                    isBrokenFor(node, challenge) && (search.nodes().size() == 1 || !isNamed(node))))
         .filter(candidates -> !candidates.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -182,7 +166,7 @@ final class Discovery {
     }
     boolean isInSeries =
         names.namesPart(node, Course.lessonsOf(challenge))
-            && nodes.stream()
+            && search.nodes().stream()
                 .anyMatch(
                     other -> names.namesChallenge(other, challenge) && answers(other, challenge));
     return isInSeries || probeOf(node).answered().stream().allMatch(this::hasEvidentNode);
@@ -190,7 +174,7 @@ final class Discovery {
 
   private boolean hasEvidentNode(String challenge) {
     return usersKeys.assigns(firstPartOf(challenge))
-        || nodes.stream()
+        || search.nodes().stream()
             .anyMatch(
                 node ->
                     names.namesChallenge(node, challenge)
@@ -222,7 +206,7 @@ final class Discovery {
   }
 
   private List<UserProgram> select(Predicate<UserProgram> condition) {
-    return nodes.stream().filter(condition).toList();
+    return search.nodes().stream().filter(condition).toList();
   }
 
   private static String firstPartOf(String challenge) {
@@ -269,6 +253,14 @@ final class Discovery {
   /** Returns whether a node's path tells which part of a lesson's challenge it solves. */
   boolean namesPart(UserProgram node, Lesson lesson) {
     return names.namesPart(node, Course.lessonsOf(lesson.challenge()));
+  }
+
+  /** Returns whether the path and the source of a skipped program fit a part. */
+  boolean mayBeMeant(UserProgram skipped, Part part) {
+    return (search.showsChallenge(skipped, Course.challengeOf(part))
+            || names.namesOnlyChallenge(skipped))
+        && possiblePartsOf(skipped).contains(Course.numberOf(part))
+        && !search.isImportedByAnotherScript(skipped);
   }
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */

@@ -1,6 +1,5 @@
 package dev.glomers.check.guess;
 
-import dev.glomers.check.guess.Candidate.Reason;
 import dev.glomers.check.ladder.PartResult;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
@@ -17,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +26,7 @@ import java.util.function.Consumer;
 public final class Guess {
   /** Tests a rival against the part for which it is a candidate. */
   public interface RivalTests {
-    PartResult run(Candidate rival) throws IOException;
+    PartResult run(ProgramSettings rival) throws IOException;
   }
 
   private final List<Part> askedParts;
@@ -40,8 +38,8 @@ public final class Guess {
   private final ProjectFile usersKeys;
   private final boolean isFileOfUser;
 
-  /** Whether the only node is a program that an earlier command line has named. */
-  private final boolean usesNamedProgram;
+  /** Whether the file holds neither the user's keys nor the project's only node. */
+  private final boolean mayReplaceFile;
 
   /** The user's keys, followed by the guesses. */
   private ProjectFile keys;
@@ -72,15 +70,19 @@ public final class Guess {
     keys = usersKeys;
     search = ProgramSearch.run(root);
     Optional<UserProgram> named = GuessFile.namedProgramOf(found);
-    usesNamedProgram = search.nodes().isEmpty() && named.isPresent();
-    List<UserProgram> nodes = usesNamedProgram ? List.of(named.orElseThrow()) : search.nodes();
-    discovery = new Discovery(usersKeys, search, nodes, probes, dryRunner);
+    boolean usesNamedProgram = search.nodes().isEmpty() && named.isPresent();
+    mayReplaceFile = !isFileOfUser && !usesNamedProgram;
+    if (usesNamedProgram) {
+      search.addNamedNode(named.orElseThrow());
+    }
+    boolean hasNodes = !search.nodes().isEmpty();
+    discovery = new Discovery(usersKeys, search, probes, dryRunner);
     hasProbed = usersKeys.programs().isEmpty();
     if (hasProbed) {
       discovery.probeUnnamed();
     }
     updateKeys();
-    if (keys.programs().isEmpty() && nodes.isEmpty()) {
+    if (keys.programs().isEmpty() && !hasNodes) {
       save();
       if (!search.tools().isEmpty()) {
         notices.accept(String.join("\n", describeUnusedPrograms(askedParts.get(0))));
@@ -89,46 +91,39 @@ public final class Guess {
     }
   }
 
-  /** Returns the program of a part's best candidate. */
+  /** Returns the program that the user has chosen for a part, or else the best guess. */
   public Optional<ProgramSettings> programOf(Part part) {
-    return ownOrBorrowed(Course.numberOf(part)).or(() -> findStandIn(part));
+    return ownOrBorrowed(Course.numberOf(part)).or(() -> findStandIns(part).stream().findFirst());
   }
 
   /**
-   * Returns the best candidate for a part, followed by its rivals.
+   * Returns the programs that may be meant for a part instead of its guessed program.
    *
-   * @param isSolved whether the best candidate solves the part. If a borrowed program does not, the
-   *     programs of the challenge's other parts are rivals too.
+   * @param isSolved whether the guessed program solves the part. If a stand-in does not, the other
+   *     stand-ins are its rivals.
    */
-  public List<Candidate> candidatesFor(Part part, boolean isSolved) {
-    Optional<Lesson> lesson = Course.lessonOf(part);
-    List<Candidate> candidates =
-        lesson.map(each -> candidatesFor(each, isSolved)).orElse(List.of());
-    Reason withoutGuess = lesson.isPresent() ? Reason.UNKNOWN : Reason.CHOSEN;
-    return candidates.isEmpty()
-        ? programOf(part).stream().map(program -> new Candidate(program, withoutGuess)).toList()
-        : candidates;
+  List<ProgramSettings> rivalsOf(Part part, boolean isSolved) {
+    if (!isSolved && ownOrBorrowed(Course.numberOf(part)).isEmpty()) {
+      return findStandIns(part).stream().skip(1).toList();
+    }
+    return Course.lessonOf(part).map(lesson -> rivalsOf(lesson, isSolved)).orElse(List.of());
   }
 
-  private List<Candidate> candidatesFor(Lesson lesson, boolean isSolved) {
+  /** If a borrowed program fails, the programs of the challenge's other parts are rivals too. */
+  private List<ProgramSettings> rivalsOf(Lesson lesson, boolean isSolved) {
     String number = lesson.number();
-    Optional<ProgramSettings> program = ownOrBorrowed(number);
-    Optional<UserProgram> best = program.flatMap(this::nodeOf);
+    Optional<UserProgram> best = ownOrBorrowed(number).flatMap(this::nodeOf);
     if (best.isEmpty() || isChosen(best.get(), lesson)) {
-      return program.stream().map(chosen -> new Candidate(chosen, Reason.CHOSEN)).toList();
+      return List.of();
     }
-    boolean isBorrowed = !keys.assigns(number);
-    Reason reason = isBorrowed ? Reason.BORROWED : discovery.reasonFor(best.get(), lesson);
-    List<Candidate> candidates = new ArrayList<>();
-    candidates.add(new Candidate(program.orElseThrow(), reason));
-    boolean includesOtherParts = isBorrowed && !isSolved;
+    List<ProgramSettings> rivals = new ArrayList<>();
+    boolean includesOtherParts = !keys.assigns(number) && !isSolved;
     for (UserProgram rival : discovery.alternativesTo(best.get(), lesson, includesOtherParts)) {
       if (includesOtherParts || !usesForChallenge(keys, rival, lesson)) {
-        ProgramSettings settings = withKeys(Map.of(number, rival)).settingsOf(number).orElseThrow();
-        candidates.add(new Candidate(settings, discovery.reasonFor(rival, lesson)));
+        rivals.add(withKeys(Map.of(number, rival)).settingsOf(number).orElseThrow());
       }
     }
-    return candidates;
+    return rivals;
   }
 
   /** A key for one part also speaks for the next parts, unless its program is named for a part. */
@@ -162,34 +157,34 @@ public final class Guess {
   }
 
   /**
-   * Gives the first part without a program to a node that has failed its probe. The test of that
-   * part then shows the user the reason, such as the compiler's messages.
+   * Offers the first part without a program the nodes whose probes have shown no challenge. The
+   * test of that part then shows the user the reason, such as the compiler's messages.
    */
-  private Optional<ProgramSettings> findStandIn(Part part) {
+  private List<ProgramSettings> findStandIns(Part part) {
     Optional<String> firstOpenPart =
         askedParts.stream()
             .filter(each -> ownOrBorrowed(Course.numberOf(each)).isEmpty())
             .map(Part::name)
             .findFirst();
     if (!usersKeys.programs().isEmpty() || !firstOpenPart.equals(Optional.of(part.name()))) {
-      return Optional.empty();
+      return List.of();
     }
     List<UserProgram> nodes =
         keys.programs().isEmpty() ? probes.probedNodes() : probes.brokenNodes();
     return nodes.stream()
-        .filter(node -> !keys.uses(node))
-        .findFirst()
-        .map(node -> ProgramSettings.of(keys.root(), node));
+        .filter(node -> search.nodes().contains(node) && !keys.uses(node))
+        .map(node -> ProgramSettings.of(keys.root(), node))
+        .toList();
   }
 
   private Optional<UserProgram> nodeOf(ProgramSettings program) {
-    return discovery.nodes().stream().filter(program::starts).findFirst();
+    return search.nodes().stream().filter(program::starts).findFirst();
   }
 
   /** Probes all nodes, which may give the open parts a program. */
   public void probeAll() throws IOException {
     hasProbed = true;
-    discovery.probeAll();
+    discovery.probe(node -> true);
     updateKeys();
   }
 
@@ -218,8 +213,8 @@ public final class Guess {
    * Keeps a guess from deciding a verdict: probes a guessed program that has failed, and tests its
    * rivals. If the part has another program afterward, the caller must begin again with that one.
    *
-   * @param tested the program of the part's best candidate
-   * @return the result that replaces the program's own, if the rivals call for that
+   * @param tested the result of {@link #programOf}
+   * @return the result that replaces the program's own, if other programs may be meant
    */
   public Optional<Rivalry> verify(
       Part part, ProgramSettings tested, PartResult result, RivalTests tests) throws IOException {
@@ -231,36 +226,30 @@ public final class Guess {
     }
     boolean isSolved = result.verdict().allowsProgress();
     Map<ProgramSettings, PartResult> results = new LinkedHashMap<>(Map.of(tested, result));
-    for (Candidate rival : rivalsOf(part, isSolved)) {
+    for (ProgramSettings rival : rivalsOf(part, isSolved)) {
       PartResult ofRival = tests.run(rival);
       if (!Rivalry.agree(ofRival, result)) {
         // The rival may turn out to be no node, or the node of another challenge.
-        discovery.probe(rival.program()::starts);
+        discovery.probe(rival::starts);
         updateKeys();
       }
-      if (rivalsOf(part, isSolved).stream()
-          .anyMatch(each -> each.program().equals(rival.program()))) {
-        results.put(rival.program(), ofRival);
+      if (rivalsOf(part, isSolved).contains(rival)) {
+        results.put(rival, ofRival);
       }
     }
-    if (!programOf(part).equals(Optional.of(tested))) {
-      return Optional.empty();
-    }
+    String number = Course.numberOf(part);
+    boolean isChosen = usersKeys.settingsOf(number).isPresent();
+    List<String> skipped = isSolved || isChosen ? List.of() : unused().describeSkipped(part);
     return Rivalry.among(
-        part, results, each -> lineThatSelects(Course.numberOf(part), nodeOf(each).orElseThrow()));
-  }
-
-  private List<Candidate> rivalsOf(Part part, boolean isSolved) {
-    return candidatesFor(part, isSolved).stream().skip(1).toList();
+        part, results, each -> lineThatSelects(number, nodeOf(each).orElseThrow()), skipped);
   }
 
   private void probeIfGuessed(Part part) throws IOException {
-    Optional<ProgramSettings> tested = ownOrBorrowed(Course.numberOf(part));
-    for (UserProgram node : Set.copyOf(discovery.guesses().values())) {
-      if (tested.isPresent() && tested.get().starts(node) && !usersKeys.assigns(part.name())) {
-        discovery.verify(node, Course.challengeOf(part));
-        updateKeys();
-      }
+    Optional<UserProgram> node = ownOrBorrowed(Course.numberOf(part)).flatMap(this::nodeOf);
+    if (node.filter(discovery.guesses()::containsValue).isPresent()
+        && !usersKeys.assigns(part.name())) {
+      discovery.verify(node.get(), Course.challengeOf(part));
+      updateKeys();
     }
   }
 
@@ -278,36 +267,21 @@ public final class Guess {
     return usersKeys.with(usersKeys.toLines(programsByPart));
   }
 
-  /** Returns the guesses without those nodes that have only ever failed a challenge's probe. */
-  private Map<String, UserProgram> evidentGuesses() {
-    Map<String, UserProgram> guesses = discovery.guesses();
-    for (Lesson lesson : Course.lessons()) {
-      guesses.computeIfPresent(
-          lesson.number(),
-          (part, node) -> discovery.reasonFor(node, lesson) == Reason.ATTEMPTS ? null : node);
-    }
-    return guesses;
-  }
-
   /**
    * Returns the guesses that have no rival. Only they become keys of the file, because every key
    * turns into the user's choice once the user edits any line.
    */
   private Map<String, UserProgram> certainGuesses() {
-    Map<String, UserProgram> guesses = evidentGuesses();
+    Map<String, UserProgram> guesses = discovery.evidentGuesses();
     Course.lessons().stream()
-        .filter(lesson -> candidatesFor(lesson, /* isSolved= */ true).size() > 1)
+        .filter(lesson -> !rivalsOf(lesson, /* isSolved= */ true).isEmpty())
         .forEach(lesson -> guesses.remove(lesson.number()));
     return guesses;
   }
 
-  private boolean mayReplaceFile() {
-    return !isFileOfUser && !usesNamedProgram;
-  }
-
   /** Returns the keys that the project's file has after this check. */
   private ProjectFile savedKeys() {
-    return mayReplaceFile() ? withKeys(certainGuesses()) : found;
+    return mayReplaceFile ? withKeys(certainGuesses()) : found;
   }
 
   /** Returns the line that the user can append to the file to assign a program to a part. */
@@ -317,9 +291,9 @@ public final class Guess {
 
   /** Writes the guesses into the project's file, unless that file is the user's. */
   public void save() throws IOException {
-    Map<String, UserProgram> guesses = evidentGuesses();
+    Map<String, UserProgram> guesses = discovery.evidentGuesses();
     String parts = String.join(", ", guesses.keySet());
-    if (!mayReplaceFile() || (guesses.isEmpty() && !ProjectFile.existsIn(keys.root()))) {
+    if (!mayReplaceFile || (guesses.isEmpty() && !ProjectFile.existsIn(keys.root()))) {
       return;
     }
     List<String> lines = new ArrayList<>();
@@ -328,7 +302,7 @@ public final class Guess {
       lines.add("These guesses are uncertain. Uncomment a line to choose its program:");
       guesses.forEach((part, node) -> lines.add(lineThatSelects(part, node)));
     }
-    lines.addAll(new UnusedPrograms(search, discovery, keys, savedKeys()).describe(""));
+    lines.addAll(unused().describe(""));
     List<String> comments = lines.stream().map(line -> "# " + line.strip()).toList();
     if (GuessFile.save(savedKeys().with(comments)) && !parts.isEmpty()) {
       notices.accept(
@@ -364,8 +338,11 @@ public final class Guess {
 
   /** Lists the programs that no part uses, each as the line that selects it for an open part. */
   public List<String> describeUnusedPrograms(Part openPart) {
-    return new UnusedPrograms(search, discovery, keys, savedKeys())
-        .describe(Course.numberOf(openPart));
+    return unused().describe(Course.numberOf(openPart));
+  }
+
+  private UnusedPrograms unused() {
+    return new UnusedPrograms(search, discovery, keys, savedKeys());
   }
 
   /** Returns sentences that say why the search may have missed programs. */

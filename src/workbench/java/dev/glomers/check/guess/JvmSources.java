@@ -19,6 +19,12 @@ final class JvmSources {
   private static final Pattern MAIN_METHOD =
       Pattern.compile("(?m)^[^/*\\n]*\\b(void|fun)\\s+main\\s*\\(");
 
+  /** Matches a main method that needs no instance. */
+  private static final Pattern STATIC_MAIN_METHOD =
+      Pattern.compile("(?m)\\bstatic (\\w+ )*main\\b|@JvmStatic|^(\\w+ )*fun\\s+main\\b");
+
+  private static final Pattern CALL_OF_MAIN = Pattern.compile("(?m)^[^/*\\n]*([.]main\\(|::main)");
+
   /** Matches the declaration of a type, or of a top-level function of Kotlin. */
   private static final Pattern DECLARATION =
       Pattern.compile(
@@ -42,29 +48,38 @@ final class JvmSources {
     filesByName.remove("main");
   }
 
-  /** Returns the files that have a {@code main} method, and that Maven or Gradle can build. */
+  /** Returns the files that begin a program, and that Maven or Gradle can build. */
   List<Path> programs() throws IOException {
     List<Path> programs = new ArrayList<>();
-    for (Map.Entry<Path, String> file : texts.entrySet()) {
-      if (MAIN_METHOD.matcher(file.getValue()).find() && JvmProgram.at(file.getKey()).isPresent()) {
-        programs.add(file.getKey());
+    for (Path file : texts.keySet()) {
+      if (contains(file, MAIN_METHOD) && !isLibrary(file) && JvmProgram.at(file).isPresent()) {
+        programs.add(file);
       }
     }
     return programs;
+  }
+
+  /** Java 25 can start an instance method, but one that another file calls is a library's loop. */
+  private boolean isLibrary(Path file) {
+    return !contains(file, STATIC_MAIN_METHOD)
+        && texts.keySet().stream()
+            .filter(other -> !other.equals(file) && contains(other, CALL_OF_MAIN))
+            .anyMatch(caller -> filesUsedBy(caller).contains(file));
+  }
+
+  private boolean contains(Path file, Pattern pattern) {
+    return pattern.matcher(texts.getOrDefault(file, "")).find();
   }
 
   /** Returns a program's file, and the files whose declarations it mentions, also indirectly. */
   List<Path> filesUsedBy(Path program) {
     List<Path> used = new ArrayList<>(List.of(program));
     for (int i = 0; i < used.size(); i++) {
-      for (MatchResult word :
-          WORD.matcher(texts.getOrDefault(used.get(i), "")).results().toList()) {
-        for (Path file : filesByName.getOrDefault(word.group(), List.of())) {
-          if (!used.contains(file)) {
-            used.add(file);
-          }
-        }
-      }
+      WORD.matcher(texts.getOrDefault(used.get(i), ""))
+          .results()
+          .flatMap(word -> filesByName.getOrDefault(word.group(), List.of()).stream())
+          .filter(file -> !used.contains(file))
+          .forEach(used::add);
     }
     return used;
   }

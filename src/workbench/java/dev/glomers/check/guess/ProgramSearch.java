@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +57,11 @@ final class ProgramSearch {
       Pattern.compile(
           "(?i)stdin\\b(?!=|[.]write)|System[.]in\\b|read_?l(ine|n)|input\\(|maelstrom");
 
+  /** Matches a comment or a string, in any language. Group 1 is a string without a space. */
+  private static final Pattern PROSE =
+      Pattern.compile(
+          "(?s:\"\"\".*?\"\"\"|`.*?`|/\\*.*?\\*/)|(\"[^\"\\s]*\"|'[^'\\s]*')|\".*?\"|'.*?'|//.*|(?<![.])#.*");
+
   /** Matches an import that Go resolves only in a module. */
   private static final Pattern GO_DEPENDENCY = Pattern.compile("\"github[.]com/");
 
@@ -77,9 +81,6 @@ final class ProgramSearch {
       Pattern.compile(
           "(.*/)?(buildSrc|testdata|src/(test\\w*|\\w+Test\\w*|fixtures|\\w+/resources))/.*"
               + "|.*[.](bak|orig)");
-
-  /** Matches the name of a script that tests a node. */
-  private static final Pattern TEST_SCRIPT = Pattern.compile("(.*[._-])?tests?([._-].*)?");
 
   private final Path root;
   private final List<Path> files;
@@ -122,8 +123,7 @@ final class ProgramSearch {
     List<UserProgram> nested = nodes.stream().filter(this::isInNestedRepository).toList();
     if (nested.size() < nodes.size()
         || ProjectFile.possibleRoots(root).stream().anyMatch(ProjectFile::isRepository)) {
-      nodes.removeAll(nested);
-      tools.addAll(nested);
+      nested.forEach(this::markAsTool);
     }
   }
 
@@ -142,12 +142,30 @@ final class ProgramSearch {
     return List.copyOf(tools);
   }
 
+  /** Returns the tools, and the scripts that lack their executable bit or their {@code #!} line. */
+  List<UserProgram> skipped() {
+    Set<UserProgram> skipped = new LinkedHashSet<>(tools);
+    for (Path file : files) {
+      if (!isTest(file) && (file.toString().matches(".*[.](py|rb|js)") || isScript(file))) {
+        skipped.add(programAt(file, Kind.FILE, null));
+      }
+    }
+    nodes.forEach(skipped::remove);
+    return List.copyOf(skipped);
+  }
+
   /** Returns sentences that say why programs may be missing from both lists. */
   List<String> problems() {
     return List.copyOf(problems);
   }
 
-  /** Counts a node as a tool from now on, because a run has shown that it is no node. */
+  /** Adds a program that the user has named. It needs no dry run, even if it is a script. */
+  void addNamedNode(UserProgram program) {
+    scripts.remove(program);
+    nodes.add(program);
+  }
+
+  /** Counts a node as a tool from now on. */
   void markAsTool(UserProgram node) {
     if (nodes.remove(node)) {
       tools.add(node);
@@ -159,10 +177,23 @@ final class ProgramSearch {
     return mentionedChallenges.getOrDefault(node, Set.of());
   }
 
-  /** Returns whether the source of a program reads messages, unlike that of a generator. */
+  /** Returns whether a program or its library shows the protocol, and a challenge's messages. */
+  boolean showsChallenge(UserProgram program, String challenge) {
+    Collection<Path> used = filesUsedBy(program);
+    return used.stream().anyMatch(this::showsProtocol) && challengesIn(used).contains(challenge);
+  }
+
+  /** Returns whether the code of a program reads messages, unlike a generator or an exercise. */
   boolean readsStdin(UserProgram program) {
-    return usedFilesByProgram.getOrDefault(program, List::of).get().stream()
-        .anyMatch(file -> contains(file, INPUT));
+    return filesUsedBy(program).stream()
+        .map(file -> PROSE.matcher(FileSnapshot.readStart(file)).replaceAll(" $1"))
+        .anyMatch(INPUT.asPredicate());
+  }
+
+  private Collection<Path> filesUsedBy(UserProgram program) {
+    return usedFilesByProgram
+        .getOrDefault(program, () -> imports.filesUsedBy(fileOf(program)))
+        .get();
   }
 
   boolean isScript(UserProgram program) {
@@ -206,20 +237,16 @@ final class ProgramSearch {
     List<Path> programs = packages.programs();
     for (Path path : programs) {
       UserProgram program = programAt(path, Kind.GO, null);
+      add(program, programs.size(), packages.filesOf(path), () -> packages.filesWithImports(path));
       // In a project of another language, a Go file without a module is a sample or a leftover.
       // The same holds in a Go project if the file needs a module, and its path names no challenge.
       boolean mayBeStray = !names.namesAnyChallenge(program) && contains(path, GO_DEPENDENCY);
       String manifests = "pom.xml|build.gradle(.kts)?|Cargo.toml" + (mayBeStray ? "|go.mod" : "");
-      if (!GoPackages.isInModule(path) && hasFile(manifests)) {
-        tools.add(program);
-        continue;
+      if (!GoPackages.isInModule(path)
+          && files.stream().map(ProjectFiles::nameOf).anyMatch(name -> name.matches(manifests))) {
+        markAsTool(program);
       }
-      add(program, programs.size(), packages.filesOf(path), () -> packages.filesWithImports(path));
     }
-  }
-
-  private boolean hasFile(String namePattern) {
-    return files.stream().anyMatch(file -> ProjectFiles.nameOf(file).matches(namePattern));
   }
 
   /** One manifest lists the binaries of its whole workspace, so a workspace is read only once. */
@@ -236,8 +263,8 @@ final class ProgramSearch {
       }
     }
     for (Binary binary : binaries) {
-      Path crate = binary.manifest().resolveSibling("");
-      UserProgram program = programAt(crate, Kind.CARGO, binary.name());
+      UserProgram program =
+          programAt(binary.manifest().resolveSibling(""), Kind.CARGO, binary.name());
       add(program, binaries.size(), List.of(binary.mainFile()), () -> filesOf(binary, binaries));
     }
   }
@@ -265,21 +292,25 @@ final class ProgramSearch {
   }
 
   private void findScripts() {
-    Set<Path> executables =
+    Set<UserProgram> executables =
         files.stream()
-            .filter(Files::isExecutable)
-            .filter(ProgramSearch::isScript)
+            .filter(file -> Files.isExecutable(file) && isScript(file))
+            .map(file -> programAt(file, Kind.FILE, null))
             .collect(Collectors.toSet());
     for (Path file : files) {
-      if (executables.contains(file) || lacksOnlyChmod(file, executables)) {
-        boolean isTest = TEST_SCRIPT.matcher(ProjectFiles.nameOf(file)).matches();
-        (isTest ? tools : scripts).add(programAt(file, Kind.FILE, null));
+      UserProgram script = programAt(file, Kind.FILE, null);
+      if (executables.contains(script) || lacksOnlyChmod(script, executables)) {
+        (isTest(file) ? tools : scripts).add(script);
       }
     }
     for (UserProgram script : scripts) {
       Path file = fileOf(script);
       add(script, scripts.size(), List.of(file), () -> imports.filesUsedBy(file));
     }
+  }
+
+  private static boolean isTest(Path file) {
+    return ProjectFiles.nameOf(file).matches("(.*[._-])?tests?([._-].*)?");
   }
 
   private static boolean isScript(Path file) {
@@ -291,28 +322,25 @@ final class ProgramSearch {
    * of another part. A script beside compiled nodes is a leftover, and an imported script is a
    * library.
    */
-  private boolean lacksOnlyChmod(Path file, Set<Path> executables) {
+  private boolean lacksOnlyChmod(UserProgram script, Set<UserProgram> executables) {
     return nodes.isEmpty()
         && Course.challenges().stream()
-            .anyMatch(challenge -> isAloneInNamingPart(file, challenge, executables))
-        && isScript(file)
-        && executables.stream().noneMatch(other -> imports.filesUsedBy(other).contains(file));
+            .anyMatch(challenge -> isAloneInNamingPart(script, challenge, executables))
+        && isScript(fileOf(script))
+        && executables.stream().noneMatch(other -> filesUsedBy(other).contains(fileOf(script)));
   }
 
-  /** Returns whether a file names a part of a challenge for which no executable may be meant. */
-  private boolean isAloneInNamingPart(Path file, String challenge, Set<Path> executables) {
-    UserProgram script = programAt(file, Kind.FILE, null);
+  /** Returns whether a script names a part of a challenge for which no executable may be meant. */
+  private boolean isAloneInNamingPart(
+      UserProgram script, String challenge, Set<UserProgram> executables) {
     List<Lesson> lessons = Course.lessonsOf(challenge);
     return names.namesChallenge(script, challenge)
         && names.namesPart(script, lessons)
         && executables.stream()
-            .map(executable -> programAt(executable, Kind.FILE, null))
             .filter(
                 other -> names.namesChallenge(other, challenge) || !names.namesAnyChallenge(other))
-            .allMatch(
-                other ->
-                    Collections.disjoint(
-                        names.bestParts(other, lessons), names.bestParts(script, lessons)));
+            .flatMap(other -> names.bestParts(other, lessons).stream())
+            .noneMatch(names.bestParts(script, lessons)::contains);
   }
 
   /**

@@ -13,40 +13,46 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The result of a part with several candidates, of which at least one does not solve it. If all
- * agree, their verdict stands. Otherwise the part has no verdict.
+ * The result of a part for which several programs may be meant, of which at least one does not
+ * solve it. If all tested programs agree, their verdict stands. Otherwise the part has no verdict.
  *
  * @param unsolved the first candidate that does not solve the part
  * @param choices lines that show how to choose each candidate
  */
 public record Rivalry(ProgramSettings unsolved, PartResult result, List<String> choices) {
+  private static final String INTRODUCTION =
+      "Each of these programs may be meant for %s. To choose one, add its line to the end of %s:";
+
   /**
    * Compares the results of a part's candidates, of which the best comes first.
    *
    * @param toLine returns the line of the project's file that selects a candidate
+   * @param skipped lines that show how to choose the programs that have not been tested
    */
   static Optional<Rivalry> among(
       Part part,
       Map<ProgramSettings, PartResult> results,
-      Function<ProgramSettings, String> toLine) {
+      Function<ProgramSettings, String> toLine,
+      List<String> skipped) {
     Optional<Map.Entry<ProgramSettings, PartResult>> unsolved =
         results.entrySet().stream()
             .filter(entry -> !entry.getValue().verdict().allowsProgress())
             .findFirst();
-    if (results.size() == 1 || unsolved.isEmpty()) {
+    if (unsolved.isEmpty() || (results.size() == 1 && skipped.isEmpty())) {
       return Optional.empty();
     }
     PartResult first = unsolved.get().getValue();
     boolean allAgree = results.values().stream().allMatch(each -> agree(each, first));
-    String introduction =
-        "Each of these programs may be meant for %s. To choose one, add its line to the end of %s:"
-            .formatted(part, ProjectFile.NAME);
-    List<String> lines = new ArrayList<>(Layout.current().paragraph("", introduction));
-    results.forEach(
-        (program, result) -> {
-          lines.add("  # This program %s:".formatted(describe(result)));
-          lines.add("  " + toLine.apply(program));
-        });
+    List<String> lines = new ArrayList<>();
+    if (results.size() > 1) {
+      lines.addAll(Layout.current().paragraph("", INTRODUCTION.formatted(part, ProjectFile.NAME)));
+      results.forEach(
+          (program, result) -> {
+            lines.add("  # This program %s:".formatted(describe(result)));
+            lines.add("  " + toLine.apply(program));
+          });
+    }
+    lines.addAll(skipped);
     return Optional.of(
         new Rivalry(unsolved.get().getKey(), allAgree ? first : new Undecided(first), lines));
   }

@@ -12,15 +12,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Estimates which files of a project a script imports, in any language. A script imports each file
- * that has its extension, and whose name is a word of one of its import statements.
+ * Estimates which files of a project a script imports, in any language. A script imports each
+ * module or package whose name is a word of one of its import statements.
  */
 final class ScriptImports {
   /** Matches an import statement from its keyword to the end of its line. */
   private static final Pattern IMPORT =
-      Pattern.compile("(?m)(^\\s*(import|from|use|load)|\\} from|\\brequire\\w*)\\b.*");
+      Pattern.compile("(?m)(^\\s*(import|from|use|load)|[}*] from|\\brequire\\w*)\\b.*");
+
+  /** The endings of modules and packages. ".*" stands for the importer's own extension, if any. */
+  private static final List<String> ENDINGS =
+      List.of(".*", "/index.*", ".py", "/__init__.py", ".rb", ".js", "/index.js");
 
   /** This bound keeps the search of a large repository linear in the number of its files. */
   private static final int MAX_FILES_OF_SCRIPT = 50;
@@ -51,16 +56,19 @@ final class ScriptImports {
         .matcher(FileSnapshot.readStart(file))
         .results()
         .flatMap(statement -> Pattern.compile("[^\\w-]+").splitAsStream(statement.group()))
-        .flatMap(word -> filesNamed(word + extension, file).stream())
+        .flatMap(word -> ENDINGS.stream().map(ending -> word + ending.replace(".*", extension)))
+        .flatMap(name -> filesNamed(name, file))
+        .distinct()
         .limit(MAX_FILES_OF_SCRIPT)
         .toList();
   }
 
   /** A file beside the importer hides all others of its name. */
-  private List<Path> filesNamed(String name, Path importer) {
+  private Stream<Path> filesNamed(String name, Path importer) {
     Path sibling = importer.resolveSibling(name);
     return Files.isRegularFile(sibling)
-        ? List.of(sibling)
-        : filesByName.getOrDefault(name, List.of());
+        ? Stream.of(sibling)
+        : filesByName.getOrDefault(ProjectFiles.nameOf(sibling), List.of()).stream()
+            .filter(file -> file.endsWith(name));
   }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.check.guess;
 
+import dev.glomers.part.Part;
+import dev.glomers.session.course.Course;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import java.util.ArrayList;
@@ -24,13 +26,10 @@ record UnusedPrograms(
    * @param openPart the number of the part that needs a program, or an empty string
    */
   List<String> describe(String openPart) {
-    List<String> lines = new ArrayList<>();
-    list("No part uses these nodes:", search.nodes(), openPart, lines);
-    list(
-        "These programs were not run, because they may not be your nodes:",
-        search.tools(),
-        openPart,
-        lines);
+    List<String> lines =
+        new ArrayList<>(list("No part uses these nodes:", search.nodes(), openPart));
+    String titleOfTools = "These programs were not run, because they may not be your nodes:";
+    lines.addAll(list(titleOfTools, search.tools(), openPart));
     if (!lines.isEmpty()) {
       lines.add("Such a line at the end of %s selects its program.".formatted(ProjectFile.NAME));
       lines.add("Change the line's number if the program solves another part.");
@@ -38,20 +37,27 @@ record UnusedPrograms(
     return lines;
   }
 
-  private void list(String title, List<UserProgram> programs, String openPart, List<String> lines) {
-    List<UserProgram> unused =
-        programs.stream().filter(each -> !keys.uses(each)).limit(MAX_LISTED_PROGRAMS + 1).toList();
-    if (!unused.isEmpty()) {
-      lines.add(title);
-    }
+  /** Lists the skipped programs that may be meant for a part, in as few lines as possible. */
+  List<String> describeSkipped(Part part) {
+    return list(
+        "If you meant one of these skipped programs, add its line to glomers.properties:",
+        search.skipped().stream().filter(each -> discovery.mayBeMeant(each, part)).toList(),
+        Course.numberOf(part));
+  }
+
+  private List<String> list(String title, List<UserProgram> programs, String openPart) {
     Comparator<String> bestFirst =
         Comparator.comparing((String part) -> !part.equals(openPart)).thenComparing(keys::assigns);
-    for (UserProgram program : unused.subList(0, Math.min(unused.size(), MAX_LISTED_PROGRAMS))) {
-      String part = Collections.min(discovery.possiblePartsOf(program), bestFirst);
-      lines.add("  " + savedKeys.toOverridingLine(part, program));
+    List<String> lines = new ArrayList<>(List.of(title));
+    for (UserProgram program : programs) {
+      if (lines.size() > MAX_LISTED_PROGRAMS) {
+        lines.add("  and more");
+        break;
+      } else if (!keys.uses(program)) {
+        String part = Collections.min(discovery.possiblePartsOf(program), bestFirst);
+        lines.add("  " + savedKeys.toOverridingLine(part, program));
+      }
     }
-    if (unused.size() > MAX_LISTED_PROGRAMS) {
-      lines.add("  and more");
-    }
+    return lines.size() > 1 ? lines : List.of();
   }
 }

@@ -6,10 +6,11 @@
  *   <li><b>Programs</b> are Go main packages, Cargo binaries, Java or Kotlin files with a main
  *       method, and executable scripts with a {@code #!} line that names no shell. Among scripts,
  *       one that is named for a part counts even without its executable bit. Tests, build output,
- *       Maelstrom's demos, nested repositories and stray Go files outside a module do not count. A
- *       program is dropped unless its source has a word such as {@code echo_ok}, or imports
- *       Maelstrom's library. The project's own library counts as the source of a short or an only
- *       program, and of one with a name like cmd/echo.
+ *       Maelstrom's demos, nested repositories, stray Go files outside a module, and an instance
+ *       method {@code main} that another file calls do not count. A program is dropped unless its
+ *       source has a word such as {@code echo_ok}, or imports Maelstrom's library. The project's
+ *       own library counts as the source of a short or an only program, and of one with a name like
+ *       cmd/echo.
  *   <li><b>The user's keys</b> in an edited {@code glomers.properties} win. A key such as {@code
  *       3b.go} also covers each later part of its challenge that no program's path names.
  *   <li><b>A path names a challenge</b> by a word (echo, unique, ids, broadcast, counter, kafka,
@@ -29,15 +30,18 @@
  *       program is dropped if a script imports it, or if it is named only as a template or a tool.
  *   <li><b>A part without a pick borrows</b> that of the nearest earlier part of its challenge, or
  *       else of the nearest later part. Without the user's keys, the first part that still has none
- *       gets a program whose probe has failed, so that the part's test shows the cause.
+ *       gets a program whose probe has failed, so that the part's test shows the cause. If that
+ *       program fails, the others of its kind are its rivals.
  *   <li><b>Rivals</b> are the challenge's programs that are no pick of any of its parts. If the
  *       pick's path names the part, a rival's path must name it too. If not, a rival's path must
  *       name no part, or the same part as the pick's. A program whose path names no challenge
  *       counts if its source mentions the challenge's requests. If a borrowed pick fails, the picks
- *       of later parts are rivals too. The part has a verdict only if all tests give the same exit
- *       status.
+ *       of later parts are rivals too. A program that answers nothing is no rival unless its code
+ *       reads stdin. The part has a verdict only if all tests give the same exit status.
  *   <li><b>A pick that fails</b>, and a rival that disagrees, get a probe too. If such a program
  *       answers only a challenge that has no program, it is misnamed, and moves to that challenge.
+ *   <li><b>Skipped programs</b> never run. If a pick does not solve its part, the report names
+ *       those whose path fits the part, and whose source or own name shows the challenge.
  *   <li><b>A script has a dry run</b> in a copy of the project before it first runs. If it changes
  *       files there without answering {@code init}, it does not run until the user names it.
  *   <li><b>Picks without rivals are saved</b> in {@code glomers.properties}, but count only once

@@ -1,6 +1,5 @@
 package dev.glomers.check.selection;
 
-import dev.glomers.check.guess.Candidate;
 import dev.glomers.check.guess.DryRun;
 import dev.glomers.check.guess.Guess;
 import dev.glomers.check.guess.Rivalry;
@@ -320,13 +319,12 @@ public final class Check {
     }
   }
 
-  private PartResult testRival(Part part, Candidate candidate) throws IOException {
-    ProgramSettings rival = candidate.program();
+  private PartResult testRival(Part part, ProgramSettings rival) throws IOException {
     CacheDirectory cache = CacheDirectory.ofRival(rival);
     RememberedPasses ofRival = new RememberedPasses(rival.root(), cache, /* isOfProject= */ true);
     String notice =
-        "testing %s too, because it may be your program for %s: %s"
-            .formatted(PartStatus.nameOf(part, rival), part, candidate.reason().describe());
+        "testing %s too, because it may be your program for %s"
+            .formatted(PartStatus.nameOf(part, rival), part);
     PartJudge judge =
         judgeOf(part, rival, ofRival, tester.withFilesIn(cache), change -> Optional.of(notice));
     confirmLastPasses(List.of(judge));
