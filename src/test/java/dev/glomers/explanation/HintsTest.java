@@ -1,5 +1,6 @@
 package dev.glomers.explanation;
 
+import dev.glomers.part.TestOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.corpus.Bug;
@@ -200,9 +201,20 @@ class HintsTest {
   }
 
   @Test
-  void onlyAUsageLineGetsTheHintAboutArguments() {
-    assertThat(hintOfExit("Usage: node echo|ids", "starting")).contains("1.args=");
-    assertThat(hintOfExit("memory usage: 3 MB", "starting")).isEmpty();
+  void onlyAnExitAtTheStartGetsTheHintAboutArguments() {
+    Bug bug = new ScriptedBug("echo", 1, request -> {});
+    OfficialTest idle =
+        bug.test()
+            .but()
+            .with(TestOption.FAULTS, List.of())
+            .with(TestOption.OPERATIONS, List.of())
+            .build();
+    StderrExcerpt stderr = new StderrExcerpt("  -mode string", false, List.of());
+    Violation exit = new Violation(new ProtocolViolation.Exited("n0", 2, stderr, List.of()));
+    Run run = bug.simulation(idle).run(1).with(exit.anomaly());
+
+    assertThat(hintOf(run, new Transcript())).contains("1.args=");
+    assertThat(hintOfExit("Usage: 3 MB", "starting")).isEmpty();
   }
 
   private static String hintOfExit(String lastLine, String earlierLine) {

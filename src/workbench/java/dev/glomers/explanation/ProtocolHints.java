@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The hints for crashes and for violations of Maelstrom's protocol. */
-final class ProtocolHints {
+/**
+ * The hints for crashes and for violations of Maelstrom's protocol.
+ *
+ * @param hasStarted whether the node has got beyond its start
+ */
+record ProtocolHints(boolean isGo, boolean hasStarted) {
   /** A hint that applies if the error with which a process exited contains the pattern. */
   private record StderrHint(Pattern pattern, String text) {
     StderrHint(String regex, String text) {
@@ -65,19 +69,10 @@ final class ProtocolHints {
                   + " errors."),
           new StderrHint(
               "No such file|Cannot find module '/|Unable to access jarfile|find or load main class",
-              "A node starts in the directory for temporary files: name files by absolute paths."),
-          new StderrHint(
-              "(?i)^usage:",
-              "If the node needs arguments, add a line such as 1.args=echo to glomers.properties, or pass them after --."));
+              "A node starts in the directory for temporary files: name files by absolute paths."));
 
   private static final String SOURCE_HINT =
       "src must be the node_id from init: send nothing before init has arrived.";
-
-  private final boolean isGo;
-
-  private ProtocolHints(boolean isGo) {
-    this.isGo = isGo;
-  }
 
   /** Returns the hint for a violation of the protocol, and nothing for other evidence. */
   static Optional<String> choose(Focus focus) {
@@ -85,12 +80,13 @@ final class ProtocolHints {
     if (!(focus.evidence() instanceof ProtocolViolation violation)) {
       return Optional.empty();
     }
+    boolean hasSent = run.messages().stream().anyMatch(sent -> sent.src().equals(violation.node()));
     // A node that has sent a message can read and write, so its silence has another reason.
     boolean isStuckInInit =
         violation instanceof ProtocolViolation.InitTimedOut timeout
             && timeout.unterminatedLine().isEmpty()
-            && run.messages().stream().anyMatch(message -> message.src().equals(timeout.node()));
-    String hint = new ProtocolHints(run.hasGoSource()).hintFor(violation);
+            && hasSent;
+    String hint = new ProtocolHints(run.hasGoSource(), hasSent || run.run().operations() > 0).hintFor(violation);
     return isStuckInInit || hint.isEmpty() ? Optional.empty() : Optional.of(hint);
   }
 
@@ -140,9 +136,15 @@ final class ProtocolHints {
         return hint.text();
       }
     }
-    return exited.exitStatus() == 0 && !exited.stderr().isError()
-        ? "A node must go on reading stdin, line by line, until it is stopped."
-        : "";
+    if (exited.stderr().isError()) {
+      return "";
+    } else if (exited.exitStatus() == 0) {
+      return "A node must go on reading stdin, line by line, until it is stopped.";
+    }
+    return hasStarted
+        ? ""
+        : "If the node needs arguments, add a line such as 1.args=echo to glomers.properties, or"
+            + " pass them after --.";
   }
 
   private static String hintForLine(LineDefect.Kind defect) {
