@@ -292,6 +292,7 @@ public final class KvClient {
 
   /** No caller sees a failure that is retried, so a bug in the operation would go unnoticed. */
   private static boolean reportBugAndRetry(RpcException error) {
+    SwallowedErrors.markObserved(error);
     SwallowedErrors.recordFailure(/* stage= */ null, error);
     return true;
   }

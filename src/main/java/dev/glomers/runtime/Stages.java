@@ -26,8 +26,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * }</pre>
  *
  * <p>The gathered stage fails as soon as any stage fails, with that stage's failure, which {@link
- * RpcException#from} unwraps. The other stages continue, and the node logs their bugs. To tolerate
- * a failure, give each stage a fallback with {@link CompletionStage#exceptionally} first.
+ * RpcException#from} unwraps. The other stages continue, and the node logs their programming
+ * errors. To tolerate a failure, give each stage a fallback with {@link
+ * CompletionStage#exceptionally} first.
  */
 public final class Stages {
   private Stages() {}

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a node logs each unhandled exception of a callback once, and no other failure. */
 class UnhandledExceptionsTest {
-  private static final String BUG = "java.lang.IllegalStateException: planted";
+  private static final String BUG = "java.lang.NullPointerException: planted";
   private static final String LINE = "UnhandledExceptionsTest.fail(UnhandledExceptionsTest.java:";
 
   record Generate() {}
@@ -50,6 +51,14 @@ class UnhandledExceptionsTest {
       return ok().thenApply(reply -> fail());
     }
 
+    /** Fails with an exception that a correct node may use to ask for a retry. */
+    CompletionStage<TsOk> conflict() {
+      return ok().thenApply(
+              reply -> {
+                throw new IllegalStateException("conflict");
+              });
+    }
+
     CompletionStage<Integer> failingOnce() {
       AtomicInteger attempts = new AtomicInteger();
       return node.store("lin-kv")
@@ -63,7 +72,7 @@ class UnhandledExceptionsTest {
 
   @SuppressWarnings("TypeParameterUnusedInFormals") // It takes the place of any callback's result.
   private static <T> T fail() {
-    throw new IllegalStateException("planted");
+    throw new NullPointerException("planted");
   }
 
   private static TsOk refuse(Throwable ignored) {
@@ -139,6 +148,27 @@ class UnhandledExceptionsTest {
                 NonBlockingFuture.done().<TsOk>thenApply(ok -> fail()).exceptionally(fallback)),
         code("repeat", calls -> calls.withoutRetry(calls.bug()).exceptionally(fallback)),
         code("Stages.all", calls -> Stages.all(List.of(calls.bug())).handle((ok, failure) -> 0)),
+        code("retry by whenComplete", calls -> calls.conflict().whenComplete((ok, error) -> {})),
+        code("allOf", calls -> allOf(calls.ok(), calls.conflict()).exceptionally(error -> null)),
+        code(
+            "thenCombine",
+            calls -> calls.ok().thenCombine(calls.conflict(), (a, b) -> a).exceptionally(fallback)),
+        code(
+            "chain from a plain future",
+            calls ->
+                CompletableFuture.completedFuture(0)
+                    .thenCompose(unused -> calls.conflict())
+                    .exceptionally(fallback)),
+        code(
+            "own timeout",
+            calls ->
+                calls.ok().toCompletableFuture().completeExceptionally(new TimeoutException())),
+        code(
+            "failure after the result",
+            calls ->
+                NonBlockingFuture.done()
+                    .toCompletableFuture()
+                    .completeExceptionally(new IllegalStateException("too late"))),
         code(
             "canceled", calls -> calls.ok().thenRun(() -> {}).toCompletableFuture().cancel(false)));
   }
@@ -182,6 +212,25 @@ class UnhandledExceptionsTest {
   @MethodSource("unhandled")
   void unhandledExceptionIsLoggedOnceWithItsLine(Consumer<Calls> code) {
     assertThat(logAfter(code)).singleElement().asString().startsWith("n0: ").contains(BUG, LINE);
+  }
+
+  @Test
+  void ownExceptionThatNothingReceivesIsLogged() {
+    assertThat(logAfter(Calls::conflict)).singleElement().asString().contains("conflict");
+  }
+
+  @Test
+  void ownExceptionInTheActionOfWhenCompleteIsLogged() {
+    Consumer<Calls> code =
+        calls ->
+            calls
+                .ok()
+                .whenComplete(
+                    (reply, failure) -> {
+                      throw new IllegalStateException("in the action");
+                    });
+
+    assertThat(logAfter(code)).singleElement().asString().contains("in the action");
   }
 
   @ParameterizedTest

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -347,12 +348,14 @@ public final class Node {
 
   /**
    * Logs an exception that the challenge has not handled. The watchdog reports its own findings, a
-   * full disk is an ordinary outcome, and a cancellation is intended.
+   * full disk and a timeout are ordinary outcomes, and a cancellation is intended.
    *
    * @param source the kind of code that has thrown, such as "timer"
    */
   public void logUnhandled(String source, Throwable e) {
-    if (!(e instanceof NodeBug || e instanceof Full || e instanceof CancellationException)) {
+    boolean isOrdinary =
+        e instanceof Full || e instanceof TimeoutException || e instanceof CancellationException;
+    if (!isOrdinary && !(e instanceof NodeBug)) {
       logOnce(e, source + " failed: " + e, "");
     }
   }

@@ -61,6 +61,7 @@ public final class NonBlockingFuture<T> extends SwallowedErrors.WatchedStage<T> 
           if (failure == null) {
             action.accept(result, null);
           } else {
+            SwallowedErrors.markObserved(failure);
             // The derived stage keeps the failure, so the action's exception needs its own stage.
             done().thenRun(() -> action.accept(result, failure));
           }
@@ -69,6 +70,9 @@ public final class NonBlockingFuture<T> extends SwallowedErrors.WatchedStage<T> 
 
   @Override
   public boolean completeExceptionally(Throwable failure) {
+    if (isDone() || (!hasDependent && getNumberOfDependents() > 0)) {
+      SwallowedErrors.markObserved(failure);
+    }
     SwallowedErrors.recordFailure(isDone() ? null : this, failure);
     return super.completeExceptionally(failure);
   }

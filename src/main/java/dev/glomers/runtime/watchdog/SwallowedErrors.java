@@ -2,7 +2,9 @@ package dev.glomers.runtime.watchdog;
 
 import dev.glomers.protocol.RpcException;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +18,25 @@ import org.jspecify.annotations.Nullable;
  *       half of a change, or wait for ever.
  *   <li>An exception is unhandled if it has failed a stage that has no dependent at the end of that
  *       event, like an unhandled rejection in JavaScript. An {@link RpcException} is an ordinary
- *       outcome, and never counts. Code that passes a failure to another future must use {@code
- *       handle}, because the result of {@code whenComplete} fails too.
+ *       outcome, and never counts.
+ *   <li>If a plain future, {@code whenComplete} or a retry has received an exception, the challenge
+ *       may have handled it out of sight. The exception then counts only if it is a {@linkplain
+ *       #PROGRAMMING_ERRORS programming error}, which nobody throws on purpose.
  * </ul>
  *
  * <p>Each event loop has one instance, which its {@link Watchdog} holds.
  */
 public final class SwallowedErrors {
+  private static final List<Class<?>> PROGRAMMING_ERRORS =
+      List.of(
+          NullPointerException.class,
+          ClassCastException.class,
+          IndexOutOfBoundsException.class,
+          ArithmeticException.class,
+          NoSuchElementException.class,
+          ConcurrentModificationException.class,
+          UnsupportedOperationException.class);
+
   private static final ThreadLocal<@Nullable SwallowedErrors> OF_THREAD = new ThreadLocal<>();
 
   /** The instance that this one has replaced on its thread, if one simulation runs in another. */
@@ -33,6 +47,9 @@ public final class SwallowedErrors {
 
   /** The exceptions of the current event, each once for every stage that it has failed. */
   private final List<Failure> failures = new ArrayList<>();
+
+  /** The exceptions of the current event that the challenge may have handled out of sight. */
+  private final List<Throwable> excused = new ArrayList<>();
 
   /** The first error that a stage has caught during the current event. */
   private @Nullable Error error;
@@ -69,11 +86,15 @@ public final class SwallowedErrors {
   }
 
   private static void reportWhenFailed(WatchedStage<?> stage) {
+    boolean feedsPlainFuture = !stage.hasDependent && stage.getNumberOfDependents() > 0;
     // The result of allOf is a plain future, so this callback is not watched in turn.
     var unused =
         CompletableFuture.allOf(stage)
             .exceptionally(
                 failure -> {
+                  if (feedsPlainFuture) {
+                    markObserved(failure);
+                  }
                   recordFailure(stage, failure);
                   return null;
                 });
@@ -91,6 +112,17 @@ public final class SwallowedErrors {
       report(caught);
     } else if (bug != null && ofLoop != null) {
       ofLoop.failures.add(new Failure(stage, bug));
+    }
+  }
+
+  /** Notes that the challenge may have handled or intended a failure of the current event. */
+  public static void markObserved(Throwable failure) {
+    Throwable exception = RpcException.from(failure).getCause();
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop != null
+        && exception != null
+        && PROGRAMMING_ERRORS.stream().noneMatch(type -> type.isInstance(exception))) {
+      ofLoop.excused.add(exception);
     }
   }
 
@@ -129,11 +161,13 @@ public final class SwallowedErrors {
     }
     ofLoop.newStages.clear();
     for (Failure failure : ofLoop.failures) {
-      if (failure.stage() == null || !failure.stage().hasDependent) {
+      boolean isPassedOn = failure.stage() != null && failure.stage().hasDependent;
+      if (!isPassedOn && !ofLoop.excused.contains(failure.exception())) {
         onUnhandled.accept(failure.exception());
       }
     }
     ofLoop.failures.clear();
+    ofLoop.excused.clear();
     Error caught = ofLoop.error;
     ofLoop.error = null;
     if (caught != null) {

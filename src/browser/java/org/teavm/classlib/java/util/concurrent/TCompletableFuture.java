@@ -138,6 +138,10 @@ public class TCompletableFuture<T> implements TCompletionStage<T> {
     return new TCompletableFuture<>();
   }
 
+  public int getNumberOfDependents() {
+    return dependents.size();
+  }
+
   public boolean isDone() {
     return done;
   }
