@@ -79,6 +79,18 @@ var actions = map[string]func(operand string) error{
 	"id-from-mkdir": func(path string) error {
 		return useFreeSlot(path, func(slot string) error { return os.Mkdir(slot, 0o755) })
 	},
+	"id-from-lock-directory": func(path string) error {
+		return useFreeSlot(path, func(slot string) error {
+			if err := os.Mkdir(slot, 0o755); err != nil {
+				return err
+			}
+			return appendTo(slot + "/log")
+		})
+	},
+	"id-with-files": func(path string) error {
+		os.Mkdir(path, 0o755)
+		return os.WriteFile(path+"/state", nil, 0o644)
+	},
 	"id-with-temp": func(string) error { return errorOf(os.CreateTemp("", "habit-*.lock")) },
 	"id-with-logs": makeDirectoryThatMayExist,
 	"id-with-state": func(path string) error {

@@ -5,6 +5,9 @@
 /** Each step reports a node's claims. A node claims its number or its role among the first ones. */
 const MAX_CLAIMS = 20;
 
+/** Finds the word "lock" in a path. */
+const LOCK = /(?<![a-z])lock/i;
+
 /** The doubts about one node during one run. Recording a doubt has no effect on the guest. */
 export class Doubts {
   /** Whether the node has read input or panicked. Until then, it can only object to the machine. */
@@ -58,12 +61,25 @@ export class Doubts {
   }
 
   /**
-   * Records that the node appends to a file. Its directories hold logs, and are no claims.
+   * No flag of mkdir says whether the node minds that a directory exists. A directory is no claim if
+   * the node has looked for it first, as Go's MkdirAll does, unless its name says that it is a lock.
+   *
+   * @param {string} path
+   * @param {boolean} wasLookedUp
+   */
+  addDirectory(path, wasLookedUp) {
+    if (!wasLookedUp || LOCK.test(path)) {
+      this.addClaim(path);
+    }
+  }
+
+  /**
+   * Records a new file. The directories that hold it are no claims, unless they are locks.
    *
    * @param {string} path
    */
-  addLog(path) {
-    this.claims = this.claims.filter((claim) => !path.startsWith(claim + "/"));
+  addFile(path) {
+    this.claims = this.claims.filter((claim) => !path.startsWith(claim + "/") || LOCK.test(claim));
   }
 
   /** @param {string} subject */

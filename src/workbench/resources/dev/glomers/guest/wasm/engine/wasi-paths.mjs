@@ -24,8 +24,8 @@ export class PathCalls extends WasiCalls {
     if (rights & RIGHTS_TO_READ && !isLog) {
       this.guest.refusals.addRead(path);
     }
-    if (flags & DescriptorFlag.APPEND) {
-      this.guest.refusals.doubts.addLog(path);
+    if (openFlags & OpenFlag.CREATE) {
+      this.guest.refusals.doubts.addFile(path);
     }
     const stream = this.#standardStreamAt(path);
     if (!stream && (!(rights & RIGHTS_TO_READ) || openFlags & OpenFlag.EXCLUSIVE)) {
@@ -46,10 +46,7 @@ export class PathCalls extends WasiCalls {
   path_create_directory(fd, name, length) {
     const path = this.#resolve(fd, name, length);
     this.files.create(path, true).modifiedNanos = this.guest.wallClockNanos;
-    // A node that looks for the directory first, as Go's MkdirAll does, only needs it to exist.
-    if (!this.guest.refusals.missedPaths.has(path)) {
-      this.guest.refusals.doubts.addClaim(path);
-    }
+    this.guest.refusals.doubts.addDirectory(path, this.guest.refusals.missedPaths.has(path));
   }
 
   /** @type {(fd: number, name: number, length: number) => number} */
