@@ -1,6 +1,5 @@
 package dev.glomers.explanation;
 
-import dev.glomers.part.TestOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.corpus.Bug;
@@ -10,6 +9,7 @@ import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Exposures;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;

@@ -7,6 +7,7 @@ import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.simulation.Run;
+import dev.glomers.workload.evidence.SourceLine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,8 +102,8 @@ class QuotedLogTest {
 
   @Test
   void plainLogIsQuotedByItsLastLines() {
-    assertThat(quotationOf("a\nb\nc\nd"))
-        .containsExactly("0.000 s  n0: b", "0.000 s  n0: c", "0.000 s  n0: d");
+    assertThat(quotationOf("recv(1)\nrecv(2)\n INFO 3\nrecv(4)"))
+        .containsExactly("0.000 s  n0: recv(2)", "0.000 s  n0:  INFO 3", "0.000 s  n0: recv(4)");
   }
 
   @Test
@@ -114,5 +115,15 @@ class QuotedLogTest {
     assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().facts())
         .flatMap(Fact::quotation)
         .containsExactly("at first", "at second");
+  }
+
+  @Test
+  void lineThatThrowsIsCited() {
+    transcript.raised(
+        0, "n0", "NullPointerException", List.of("at a.b.Echo$1.lambda$run$0(Echo.java:7)"));
+
+    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().source())
+        .map(Explanation.CitedLine::line)
+        .contains(new SourceLine("a/b/Echo.java", 7));
   }
 }

@@ -101,6 +101,11 @@ class SmallRunTest {
   }
 
   @Test
+  void partitionThatHasDroppedNothingHasNoRow() {
+    assertThat(explainWith("3.1 cut n0").rows()).allMatch(Row.Message.class::isInstance);
+  }
+
+  @Test
   void hintAfterARestartNamesTheLostTopology() {
     Explanation afterRestart =
         explainWith(

@@ -151,7 +151,7 @@ public final class Explainer {
         facts,
         blockedOrSilent,
         blocked.isEmpty() && pointsToLocalState(facts) ? LogQuote.of(focus) : List.of(),
-        citedLines(linesOfViolation(focus), blockedOrSilent, rows),
+        citedLines(linesOfErrors(focus, facts), blockedOrSilent, rows),
         Hints.choose(focus, path, kind, facts, waits));
   }
 
@@ -207,13 +207,17 @@ public final class Explainer {
         .findFirst();
   }
 
-  private static List<SourceLine> linesOfViolation(Focus focus) {
-    if (!(focus.evidence() instanceof ProtocolViolation violation)) {
-      return List.of();
+  /** Returns the lines at which the nodes threw exceptions or broke the protocol. */
+  private static List<SourceLine> linesOfErrors(Focus focus, List<Fact> facts) {
+    List<SourceLine> lines = new ArrayList<>();
+    for (Fact fact : facts) {
+      fact.quotation().forEach(frame -> SourceLine.ofJavaFrame(frame).ifPresent(lines::add));
     }
-    List<SourceLine> lines = new ArrayList<>(violation.sourceLines());
-    lines.addAll(focus.run().transcript().stackOfRejectedOutput(violation.node()));
-    return List.copyOf(lines);
+    if (focus.evidence() instanceof ProtocolViolation violation) {
+      lines.addAll(violation.sourceLines());
+      lines.addAll(focus.run().transcript().stackOfRejectedOutput(violation.node()));
+    }
+    return lines;
   }
 
   /**
@@ -224,8 +228,8 @@ public final class Explainer {
   }
 
   private static List<CitedLine> citedLines(
-      List<SourceLine> ofViolation, List<Wait> waits, List<Row> rows) {
-    List<SourceLine> lines = new ArrayList<>(ofViolation);
+      List<SourceLine> ofErrors, List<Wait> waits, List<Row> rows) {
+    List<SourceLine> lines = new ArrayList<>(ofErrors);
     waits.forEach(wait -> lines.addAll(wait.stack()));
     rows.forEach(row -> lines.addAll(row.stack()));
     return lines.stream()
@@ -265,7 +269,7 @@ public final class Explainer {
         facts,
         /* waits= */ List.of(),
         /* log= */ List.of(),
-        citedLines(/* ofViolation= */ List.of(), /* waits= */ List.of(), rows),
+        citedLines(/* ofErrors= */ List.of(), /* waits= */ List.of(), rows),
         hasTooManyMessages ? Hints.TOO_MANY_MESSAGES : Hints.TOO_SLOW);
   }
 }

@@ -72,13 +72,14 @@ final class FaultRows {
   }
 
   /**
-   * Returns the rows. Of too many faults, it prefers those during which a shown message was
-   * dropped, and then the latest.
+   * Returns the rows. A partition that has dropped nothing has none. Of too many faults, it prefers
+   * those during which a shown message was dropped, and then the latest.
    */
   List<Row> select(Focus focus, List<RecordedMessage> shown) {
     Comparator<List<Row>> byStart = Comparator.comparingLong(fault -> fault.get(0).timeNanos());
     return faults.stream()
         .filter(fault -> fault.get(0).timeNanos() <= focus.endNanos())
+        .filter(fault -> !isPartition(fault) || spansDrop(fault, focus.serverMessages()))
         .sorted(
             Comparator.comparing((List<Row> fault) -> spansDrop(fault, shown))
                 .thenComparing(byStart)
@@ -88,6 +89,10 @@ final class FaultRows {
         .flatMap(List::stream)
         .filter(row -> row.timeNanos() <= focus.endNanos())
         .toList();
+  }
+
+  private static boolean isPartition(List<Row> fault) {
+    return fault.get(0) instanceof Row.FaultEdge start && !start.event().blockedSenders().isEmpty();
   }
 
   private static boolean spansDrop(List<Row> fault, List<RecordedMessage> messages) {

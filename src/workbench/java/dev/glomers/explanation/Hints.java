@@ -82,7 +82,7 @@ final class Hints {
       Optional<Call> setUp = focus.run().setUpOf(receipt.dest());
       if (setUp.isPresent() && setUp.get().endNanos() < startNanos) {
         return Optional.of(
-            "After its restart, %s got init again, but no second %s. Store the neighbors durably, or derive them from init."
+            "After its restart, %s got init again, but no second %s. If it takes its neighbors from there, it must store them durably."
                 .formatted(receipt.dest(), setUp.get().type()));
       }
     }

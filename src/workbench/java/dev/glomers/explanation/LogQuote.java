@@ -21,10 +21,10 @@ final class LogQuote {
 
   /** Matches a line that continues a record. Each line begins with its node's ID. */
   private static final Pattern CONTINUATION =
-      Pattern.compile(
-          "\\S+: (\\s|}?$|Caused by: " // Most languages indent their frames.
-              + "|goroutine \\d|created by |\\S+\\(.*\\)$" // Go
-              + "|stack backtrace:|note: )"); // Rust
+      Pattern.compile("\\S+: (\\t|  |}?$|Caused by: |goroutine \\d+ \\[|stack backtrace:|note: )");
+
+  /** Matches the place of a Go frame, which follows a line that is not indented. */
+  private static final Pattern GO_PLACE = Pattern.compile("\\S+: \\t.*[.]go:\\d");
 
   private LogQuote() {}
 
@@ -43,7 +43,9 @@ final class LogQuote {
     int end = log.size();
     for (int start = end - 1; start >= 0 && quote.size() < MAX_RECORDS; start--) {
       LogEntry first = log.get(start);
-      if (start == 0 || !CONTINUATION.matcher(first.text()).lookingAt()) {
+      boolean isGoFrame =
+          start + 1 < end && GO_PLACE.matcher(log.get(start + 1).text()).lookingAt();
+      if (!isGoFrame && !CONTINUATION.matcher(first.text()).lookingAt()) {
         List<String> frames =
             findRecordedFrames(first, transcript).orElse(toFrames(log.subList(start + 1, end)));
         quote.addAll(0, frames.stream().map("  "::concat).toList());

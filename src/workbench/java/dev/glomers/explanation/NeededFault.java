@@ -41,6 +41,7 @@ final class NeededFault {
   static boolean isShown(Focus focus, List<RecordedMessage> messages) {
     return messages.stream().anyMatch(NeededFault::isTouched)
         || focus.run().transcript().transitions().stream()
+            .filter(transition -> transition.timeNanos() <= focus.endNanos())
             .anyMatch(transition -> !transition.name().equals("started"));
   }
 

@@ -6,6 +6,7 @@ import dev.glomers.workload.evidence.LineDefect;
 import dev.glomers.workload.evidence.MalformedReplyException;
 import dev.glomers.workload.evidence.ProtocolViolation;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -71,6 +72,10 @@ record ProtocolHints(boolean isGo, boolean hasStarted) {
               "No such file|Cannot find module '/|Unable to access jarfile|find or load main class",
               "A node starts in the directory for temporary files: name files by absolute paths."));
 
+  private static final String ARGUMENTS_HINT =
+      "If the node needs arguments, add a line such as 1.args=echo to glomers.properties, or pass"
+          + " them after --.";
+
   private static final String SOURCE_HINT =
       "src must be the node_id from init: send nothing before init has arrived.";
 
@@ -86,7 +91,9 @@ record ProtocolHints(boolean isGo, boolean hasStarted) {
         violation instanceof ProtocolViolation.InitTimedOut timeout
             && timeout.unterminatedLine().isEmpty()
             && hasSent;
-    String hint = new ProtocolHints(run.hasGoSource(), hasSent || run.run().operations() > 0).hintFor(violation);
+    String hint =
+        new ProtocolHints(run.hasGoSource(), hasSent || run.run().operations() > 0)
+            .hintFor(violation);
     return isStuckInInit || hint.isEmpty() ? Optional.empty() : Optional.of(hint);
   }
 
@@ -136,15 +143,15 @@ record ProtocolHints(boolean isGo, boolean hasStarted) {
         return hint.text();
       }
     }
-    if (exited.stderr().isError()) {
-      return "";
-    } else if (exited.exitStatus() == 0) {
-      return "A node must go on reading stdin, line by line, until it is stopped.";
-    }
-    return hasStarted
-        ? ""
-        : "If the node needs arguments, add a line such as 1.args=echo to glomers.properties, or"
-            + " pass them after --.";
+    // A program that reads a missing argument without a check crashes with an error about an index.
+    boolean mayLackArgument =
+        !hasStarted
+            && (!exited.stderr().isError() || error.toLowerCase(Locale.ROOT).contains("index"));
+    String aboutStdin =
+        exited.exitStatus() == 0 && !exited.stderr().isError()
+            ? "A node must go on reading stdin, line by line, until it is stopped. "
+            : "";
+    return (aboutStdin + (mayLackArgument ? ARGUMENTS_HINT : "")).strip();
   }
 
   private static String hintForLine(LineDefect.Kind defect) {

@@ -13,7 +13,6 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.Interference;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
@@ -428,12 +427,11 @@ final class TrialRunner implements AutoCloseable {
         && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
         && nodes.exitsWithoutInput()) {
       String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
-      // A program that lacks an argument may print anything, or crash, so only its exit tells.
-      String otherHint = hint.isEmpty() || hint.contains(".args=") ? "" : hint + " ";
       throw new BuildFailure(
-          "the program cannot start, whatever it receives. %s. %sIf it needs arguments, add a line such as %s.args=echo to glomers.properties, or pass them after --"
-              .formatted(
-                  exited.summary().replaceFirst("[.]$", ""), otherHint, Course.numberOf(part)),
+          "the program cannot start, whatever it receives. %s. %s"
+              .formatted(exited.summary().replaceFirst("[.]$", ""), hint)
+              .strip()
+              .replaceFirst("[.]$", ""),
           String.join("\n", exited.stderr().context()));
     }
   }
