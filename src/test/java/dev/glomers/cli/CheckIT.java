@@ -66,13 +66,12 @@ class CheckIT extends LauncherFixture {
 
     assertThat(outputWithStatus(1, "check", "--hints", "1"))
         .containsSubsequence(
-            "1-echo FAILED",
             "Part 1: Echo",
-            "./echo.py ran as real processes",
-            "echo is not implemented yet",
             "Rule: Return the value of each `echo` request unchanged",
-            "report and node logs: .glomers-cache/1-echo",
+            "1-echo FAILED: ./echo.py ran as real processes",
+            "echo is not implemented yet",
             "Hint 1 of")
+        .contains("report and node logs: .glomers-cache/1-echo")
         .doesNotContain("Hint 2");
     assertThat(project.resolve(".glomers-cache/1-echo/node-logs/n0.log"))
         .content()

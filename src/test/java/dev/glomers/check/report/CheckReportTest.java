@@ -156,7 +156,8 @@ class CheckReportTest {
   void lastScreenHasTheAnomalyTheRowsAndTheCommandAndNothingIsLost(int height) {
     Finding finding = statusOf("3a").result().finding().orElseThrow();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    FindingPrinter.print(new Console(new PrintStream(bytes, true, UTF_8)), finding, height);
+    FindingPrinter.print(
+        new Console(new PrintStream(bytes, true, UTF_8)), List.of(), finding, height);
     List<String> lines = bytes.toString(UTF_8).lines().toList();
 
     List<String> screen = lines.subList(Math.max(0, lines.size() - height), lines.size());
@@ -204,7 +205,7 @@ class CheckReportTest {
     String hint = weakness.flatMap(Finding::spoiler).orElseThrow();
 
     assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 0))
-        .contains("for a hint:", "check 5b --hints 1")
+        .contains("for a hint:", "check 5b --hints 1", "The part passes despite this weakness.")
         .doesNotContain(hint, "Hint 1 of", "walkthrough");
     assertThat(reportOnPass(/* isWeak= */ true, weakness, /* hintCount= */ 1))
         .contains("Hint 1 of", hint, "check 5b --hints 2")

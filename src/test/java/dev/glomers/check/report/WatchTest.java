@@ -140,7 +140,7 @@ class WatchTest {
     assertThat(watchAndPress("ptehq", rerun -> result)).isEqualTo(ExitStatus.TEST_FAILED);
     assertThat(printed.toString(UTF_8))
         .containsSubsequence(
-            "\n3c-broadcast FAILED\n", "- A read must", "to reproduce", "Hint 1 of", "retry");
+            "\n3c-broadcast FAILED\n", "- Every value", "to reproduce", "Hint 1 of", "retry");
   }
 
   private static CheckResult hang() {

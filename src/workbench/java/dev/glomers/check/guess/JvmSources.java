@@ -21,7 +21,7 @@ final class JvmSources {
 
   /** Matches a main method that needs no instance. */
   private static final Pattern STATIC_MAIN_METHOD =
-      Pattern.compile("(?m)\\bstatic (\\w+ )*main\\b|@JvmStatic|^(\\w+ )*fun\\s+main\\b");
+      Pattern.compile("(?m)\\bstatic (\\w+ ){0,5}main\\b|@JvmStatic|^(\\w+ ){0,5}fun\\s+main\\b");
 
   private static final Pattern CALL_OF_MAIN = Pattern.compile("(?m)^[^/*\\n]*([.]main\\(|::main)");
 

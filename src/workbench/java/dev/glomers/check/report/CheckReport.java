@@ -44,12 +44,22 @@ public record CheckReport(Console out, CheckResult result) {
             .map(status -> describeHints(status, hintCount, searchOption))
             .orElse(List.of());
     List<String> conclusion = describeConclusion(problems);
-    // The prompt needs the last row.
-    int height = Stty.rows() - hints.size() - conclusion.size() - 1;
+    // The prompt needs the last row. Several problems fit no screen, and keep their usual order.
+    int height =
+        problems.size() > 1
+            ? Integer.MAX_VALUE
+            : Stty.rows() - hints.size() - conclusion.size() - 1;
     for (List<PartStatus> group : problems) {
       PartStatus status = group.get(0);
       if (needsTask(status) && (hintCount > 0 || !knownTasks.contains(status.part().name()))) {
-        printTaskAndRules(status);
+        // The explanation states the broken rule.
+        printTaskAndRules(
+            status.part(),
+            status
+                .result()
+                .finding()
+                .map(finding -> finding.report().explanation().headline().rule())
+                .orElse(""));
       }
       printExplanation(status, height);
     }
@@ -58,7 +68,7 @@ public record CheckReport(Console out, CheckResult result) {
       result
           .focus()
           .flatMap(status -> status.result().finding())
-          .ifPresent(weakness -> FindingPrinter.print(out, weakness, height));
+          .ifPresent(weakness -> FindingPrinter.print(out, List.of(), weakness, height));
     }
     hints.forEach(out::println);
     StatusText.describeSuccess(result).ifPresent(out::printParagraph);
@@ -96,18 +106,11 @@ public record CheckReport(Console out, CheckResult result) {
     new ProgressTable(out, result, result.shownParts()).print(List.of());
   }
 
-  /** Prints the task and the rules, except for the broken rule, which the explanation states. */
-  void printTaskAndRules(PartStatus status) {
-    Part part = status.part();
+  /** Prints the task, and those rules with which a given text does not begin. */
+  void printTaskAndRules(Part part, String brokenRule) {
     out.println("");
     out.printBold(List.of(StatusText.titleOf(part)));
     StatusText.taskOf(part, Layout.current()).forEach(out::println);
-    String brokenRule =
-        status
-            .result()
-            .finding()
-            .map(finding -> finding.report().explanation().headline().rule())
-            .orElse("");
     for (String rule : StatusText.rulesOf(part)) {
       if (!brokenRule.startsWith(rule)) {
         Layout.current().paragraph("- ", rule).forEach(out::println);
@@ -123,17 +126,25 @@ public record CheckReport(Console out, CheckResult result) {
   void printExplanation(PartStatus status, int height) {
     if (status.result().explained() instanceof Untested untested) {
       out.printSection(untested.buildOutput());
-    }
-    out.printParagraph(StatusText.describe(status));
-    if (status.result() instanceof Untested untested) {
-      out.printSection(untested.correctedLines());
     } else if (status.result() instanceof Failed failed) {
       failed.handlerFailures().forEach(text -> out.printParagraph("In these tests, " + text));
     }
+    List<String> verdict = Layout.current().paragraph("", StatusText.describe(status));
     List<String> others = status.otherPrograms();
-    int room = others.isEmpty() ? height : height - others.size() - 1;
-    status.result().finding().ifPresent(finding -> FindingPrinter.print(out, finding, room));
-    out.printSection(others);
+    int room = others.isEmpty() ? height : height - others.size() - 2;
+    status
+        .result()
+        .finding()
+        .ifPresentOrElse(
+            finding -> FindingPrinter.print(out, verdict, finding, room),
+            () -> out.printSection(verdict));
+    if (status.result() instanceof Untested untested) {
+      out.printSection(untested.correctedLines());
+    }
+    if (!others.isEmpty()) {
+      out.printSection(others);
+      out.println(""); // The next command must not look like one more line to paste.
+    }
   }
 
   private List<String> describeHints(PartStatus status, int count, List<String> searchOption) {
@@ -153,9 +164,14 @@ public record CheckReport(Console out, CheckResult result) {
     return lines;
   }
 
-  /** Lists the verdicts if there are several, because their explanations fill many screens. */
+  /**
+   * Says what the last explanation does not: that its part passes, or that others have problems.
+   */
   private List<String> describeConclusion(List<List<PartStatus>> problems) {
     Layout layout = Layout.current().forProse();
+    if (problems.isEmpty() && result.focus().flatMap(only -> only.result().finding()).isPresent()) {
+      return layout.item("The part passes despite this weakness.");
+    }
     List<String> lines = new ArrayList<>(List.of(""));
     for (List<PartStatus> group : problems) {
       String parts =

@@ -12,13 +12,19 @@ import java.util.List;
 /**
  * Prints a finding so that the last screen has its anomaly, its rows and the command that repeats
  * its run. Nothing is left out. If the finding is taller than the screen, the other commands and
- * the source lines move to the top. If the rest is still too tall, the anomaly follows its rows.
+ * the source lines move to the top. If the rest is still too tall, it loses its empty lines, and
+ * the anomaly follows its rows.
  */
 final class FindingPrinter {
   private FindingPrinter() {}
 
-  /** Prints a finding, whose end is shown in a given number of lines. */
-  static void print(Console out, Finding finding, int height) {
+  /**
+   * Prints a finding.
+   *
+   * @param verdict the lines that say what the finding means for its part; may be empty
+   * @param height the number of lines that will remain on the screen
+   */
+  static void print(Console out, List<String> verdict, Finding finding, int height) {
     Layout layout = Layout.current();
     ExplanationPrinter printer = new ExplanationPrinter(layout);
     FailureReport report = finding.reportWithoutSpoiler();
@@ -47,20 +53,21 @@ final class FindingPrinter {
       sections = printer.sections(explanation.withoutSource());
     }
     out.println("");
+    verdict.forEach(out::println);
     // The verdict has named the test, so only another run, such as a shrunk one, needs a title.
     if (report.isOfAnotherRun()) {
       layout.item(report.title()).forEach(out::println);
     }
-    boolean fits = sections.size() <= room;
-    if (!fits) {
+    if (sections.size() <= room) {
+      out.printBold(headline);
+      details.forEach(out::println);
       sections.forEach(out::println);
-      out.println("");
+      out.printSection(lastCommands);
+    } else {
+      out.printSection(sections.stream().filter(line -> !line.isEmpty()).toList());
+      out.printBold(headline);
+      details.forEach(out::println);
+      lastCommands.forEach(out::println);
     }
-    out.printBold(headline);
-    details.forEach(out::println);
-    if (fits) {
-      sections.forEach(out::println);
-    }
-    out.printSection(lastCommands);
   }
 }

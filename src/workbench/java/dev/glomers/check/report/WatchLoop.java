@@ -169,7 +169,7 @@ public final class WatchLoop {
     PartStatus focus = shown.focus().get();
     switch (key) {
       case 'e' -> report.printExplanation(focus, Stty.rows() - LINES_OF_KEYS);
-      case 't' -> report.printTaskAndRules(focus);
+      case 't' -> report.printTaskAndRules(focus.part(), /* brokenRule= */ "");
       case 'h' -> printHint(focus);
       case 'd' -> focus.result().finding().ifPresent(finding -> openDiagram(focus, finding));
       default -> {

@@ -75,7 +75,7 @@ record MaelstromResults(Path store, Object edn) {
       List<String> types = namesOfFailedReports(lookUp(edn, "stats", "by-f"));
       types.remove("crash"); // The crashes of Kafka's clients are deliberate, and never succeed.
       return "no %s succeeded, which Maelstrom rejects; if the nodes are correct, raise --time-limit"
-          .formatted(String.join(" or ", types));
+          .formatted(types.isEmpty() ? "operation of some type" : String.join(" or ", types));
     }
     for (String key : REASON_KEYS) {
       Object reason = lookUp(edn, checker, key);
