@@ -61,8 +61,8 @@ export class Doubts {
   }
 
   /**
-   * No flag of mkdir says whether the node minds that a directory exists. A directory is no claim if
-   * the node has looked for it first, as Go's MkdirAll does, unless its name says that it is a lock.
+   * No flag of mkdir says whether the node minds that a directory exists. A directory is no claim
+   * if the node has looked for it first, as Go's MkdirAll does, unless it is named like a lock.
    *
    * @param {string} path
    * @param {boolean} wasLookedUp
