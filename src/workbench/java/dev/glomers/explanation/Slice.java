@@ -1,7 +1,5 @@
 package dev.glomers.explanation;
 
-import static java.util.function.Predicate.not;
-
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Subject;
@@ -156,8 +154,16 @@ final class Slice {
             .toList();
     if (requests.size() <= MAX_CALLS_OF_SMALL_RUN) {
       requests.forEach(request -> request.exchange().forEach(this::add));
-      addIfRoom(focus.serverMessages().stream().filter(not(selected::contains)).toList());
+      addIfRoom(
+          focus.serverMessages().stream()
+              .filter(message -> !selected.contains(message) && !servesHiddenCall(message))
+              .toList());
     }
+  }
+
+  private boolean servesHiddenCall(RecordedMessage message) {
+    RecordedMessage firstCause = run.firstCauseOf(message);
+    return firstCause.operation().isPresent() && !selected.contains(firstCause);
   }
 
   private boolean isAtFailingNode(Call call) {
