@@ -90,7 +90,9 @@ class CheckIT extends LauncherFixture {
     assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo (passed) ");
 
     Files.writeString(project.resolve("echo.py"), "#!/bin/sh\n");
-    assertThat(outputWithStatus(1, "check", SHORT)).contains("1-echo (passed)*", "Part 2:");
+    assertThat(outputWithStatus(1, "check", SHORT))
+        .contains("1-echo (passed)*", "2-unique-ids FAILED:")
+        .doesNotContain("Part 2:");
   }
 
   @Test
