@@ -549,7 +549,7 @@ class PageIT {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     tab.page.setInputFiles(
         "#saved", Files.writeString(directory.resolve("failure.json"), text, UTF_16));
-    tab.assertShows("#sequence svg", "is killed");
+    tab.assertShows("#sequence svg", "n0, n1 are killed");
     tab.page.click("#toAnimation");
     tab.assertShows("#time", "5.907 s");
     tab.assertShows("#followed", "broadcast 9", "No node holds it", "is killed, and forgets it");
@@ -562,7 +562,7 @@ class PageIT {
     startGlomers("simulate", "--replay", RELEASED + "/failure.json", "--report", report.toString())
         .waitFor();
     tab.open(report.toUri().toString());
-    tab.assertShows("#sequence svg", "n0 is killed");
+    tab.assertShows("#sequence svg", "n0, n1 are killed");
     tab.assertShows("#verdict", "invalid");
     tab.assertShows(
         "#results",
