@@ -147,6 +147,14 @@ class StarterTest {
     assertThat(mine).hasContent("mine");
   }
 
+  @ParameterizedTest
+  @EnumSource(Starter.class)
+  void gitIgnoresTheFileWithSecrets(Starter starter) throws IOException {
+    starter.writeTo(directory);
+
+    assertThat(Files.readAllLines(directory.resolve(".gitignore"))).contains(".env");
+  }
+
   @Test
   void existingGitignoreIsKept() throws IOException {
     Path mine = Files.writeString(directory.resolve(".gitignore"), "mine");
