@@ -33,17 +33,17 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
     Map<String, ConfigValue> settings = new TreeMap<>();
     declaredSettings().forEach(value -> settings.put(value.getName(), value));
     for (String property : config.getPropertyNames()) {
+      // Another tool's variable may be impossible to expand, as in PATH=${PATH}:bin.
+      ConfigValue raw = Expressions.withoutExpansion(() -> config.getConfigValue(property));
       // A key for an inactive profile still has its prefix here.
-      if (!property.startsWith("%") && isSetByUser(property)) {
-        settings.putIfAbsent(property, config.getConfigValue(property));
+      if (!property.startsWith("%") && isSetByUser(property, raw)) {
+        settings.putIfAbsent(property, isVariable(raw) ? raw : config.getConfigValue(property));
       }
     }
     return settings.values().stream().map(value -> value.withValue(conceal(value))).toList();
   }
 
-  private boolean isSetByUser(String property) {
-    // Another tool's variable may refer to itself, as in PATH=${PATH}:bin.
-    ConfigValue value = Expressions.withoutExpansion(() -> config.getConfigValue(property));
+  private static boolean isSetByUser(String property, ConfigValue value) {
     int ordinal = value.getConfigSourceOrdinal();
     if (ordinal == Ordinals.OVERRIDES) {
       return true;

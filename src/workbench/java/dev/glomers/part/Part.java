@@ -258,13 +258,14 @@ public final class Part implements ThreadConfig.Owner {
     return overrides;
   }
 
-  /** Returns the values that declared properties, other than our own, take from variables. */
+  /** Returns the values that the user's properties take from variables, and their elements. */
   public synchronized List<String> secrets() {
     if (secrets == null) {
       secrets =
           overridden().entrySet().stream()
               .filter(property -> property.getValue().contains("${"))
               .flatMap(property -> load().readUnvalidated(property.getKey()).stream())
+              .flatMap(Secrets::withElements)
               .toList();
     }
     return secrets;

@@ -76,6 +76,8 @@ public final class Secrets {
     // One value may contain another, so the longest is replaced first.
     List<Map.Entry<String, String>> found =
         Stream.concat(System.getenv().entrySet().stream(), ENV_FILE_LINES.stream())
+            .flatMap(
+                each -> withElements(each.getValue()).map(part -> Map.entry(each.getKey(), part)))
             .filter(each -> each.getValue().length() >= minLength && text.contains(each.getValue()))
             // A variable such as PWD or HOME would otherwise replace the beginning of a path.
             .filter(
@@ -89,6 +91,15 @@ public final class Secrets {
       concealed = concealed.replace(value, concealVariable(variable.getKey(), value));
     }
     return concealed;
+  }
+
+  /** Returns a secret, and each of its elements in case a property reads it as a list. */
+  public static Stream<String> withElements(String secret) {
+    if (!secret.contains(",")) {
+      return Stream.of(secret);
+    }
+    Stream<String> elements = Stream.of(StringUtil.split(secret)).map(String::strip);
+    return Stream.concat(Stream.of(secret), elements.filter(element -> !element.isEmpty()));
   }
 
   /** Converts a name such as {@code glomers.data-dir} to the form {@code GLOMERS_DATA_DIR}. */

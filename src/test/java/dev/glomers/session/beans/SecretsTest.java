@@ -168,6 +168,30 @@ class SecretsTest {
   }
 
   @Test
+  void fieldsShowNoElementOfASecretList() throws Exception {
+    starter.writeEcho(
+        """
+        @ConfigProperty(name = "my.codes") List<String> codes;
+        @Inject org.eclipse.microprofile.config.Config config;
+        String code; String key;
+        """,
+        "code = codes.get(1); key = config.getValues(\"keys\", String.class).get(0);");
+    writeEnvFile("MY_CODES=x1,x2\nKEYS=madeUpFirstKey,madeUpSecondKey");
+
+    Map<String, String> fields = withPart(SecretsTest::readFieldsAfterRun);
+
+    assertThat(fields).isEqualTo(Map.of("key", "\"${KEYS}\""));
+  }
+
+  @Test
+  void variableOfAnotherApplicationIsListedWithoutItsExpansion() throws Exception {
+    writeEnvFile("QUARKUS_HTTP_PORT=${QUARKUS_HTTP_PORT:-8080}\nQUARKUS_TAG=${COMMIT::8}");
+
+    assertThat(withPart(SecretsTest::printConfig).lines())
+        .contains("quarkus.http.port=${QUARKUS_HTTP_PORT}", "quarkus.tag=${QUARKUS_TAG}");
+  }
+
+  @Test
   void directoryIsNoSecret() {
     Secrets.addEnvFile(Map.of("MY_PROJECT", directory.toString()));
 
