@@ -8,6 +8,8 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigValidationException;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.List;
@@ -74,6 +76,11 @@ public final class Configuration {
       unvalidated = buildUnvalidated();
     }
     return unvalidated.getOptionalValue(property, String.class);
+  }
+
+  /** Returns a property's value with its source, even if some values cannot be expanded. */
+  public ConfigValue readUnexpanded(String property) {
+    return Expressions.withoutExpansion(() -> buildUnvalidated().getConfigValue(property));
   }
 
   /**

@@ -6,9 +6,12 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
 import dev.glomers.runtime.host.Messenger;
+import dev.glomers.support.error.UserError;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.ConfigValue;
 
 /**
  * Produces the collaborators that Quarkus injects into a challenge when the challenge runs as a
@@ -50,6 +53,11 @@ final class NodeBeans {
   @Produces
   @Singleton
   DataDirectory dataDirectory(NodeConfig config) {
+    // Quarkus would treat the property as unset, and the journals would be temporary.
+    ConfigValue directory = ConfigProvider.getConfig().getConfigValue("glomers.data-dir");
+    UserError.throwUnless(
+        directory.getValue() != null || directory.getRawValue() == null,
+        "glomers.data-dir: the value refers to a variable that is not set");
     return new DataDirectory(
         config.dataDir(), config.challenge(), TemporaryDirectories::ofSystem, System.err::println);
   }

@@ -3,6 +3,7 @@ package dev.glomers.node;
 import dev.glomers.config.required.NeverDeferred;
 import dev.glomers.runtime.Durability;
 import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithConverter;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,5 +52,6 @@ public interface NodeConfig extends NeverDeferred {
    * temporary}. Otherwise a restarted node finds its journals, but every new test starts without
    * any. Simulated nodes write no files.
    */
+  @WithConverter(DirectoryConverter.class)
   Optional<String> dataDir();
 }

@@ -1,7 +1,9 @@
 package dev.glomers.startup;
 
 import dev.glomers.config.ConfigTemplate;
+import dev.glomers.config.Configuration;
 import dev.glomers.config.required.OmittedMappings;
+import dev.glomers.config.source.ConfigFile;
 import dev.glomers.config.source.Tuning;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
@@ -11,9 +13,12 @@ import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Spelling;
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -84,12 +89,19 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
           "glomers.textbook.batch-delay",
           "glomers.textbook.retry-delay");
 
+  /** Matches the start of a message about a value. The group names its property or variable. */
+  private static final String REFUSED_VALUE =
+      "(?:\\S+ cannot run: )?(\\w+\\.[\\w.-]+|[A-Z\\d_]+): ";
+
   /** The sources that the main method has selected, until Quarkus has read them. */
   private static final AtomicReference<@Nullable Supplier<List<ConfigSource>>> SELECTED =
       new AtomicReference<>();
 
   /** The mappings that {@link #configBuilder} has left out of the configuration. */
   private static volatile OmittedMappings omittedMappings = OmittedMappings.NONE;
+
+  /** The configuration that {@link #configBuilder} has added. */
+  private static volatile @Nullable Configuration configuration;
 
   private static volatile boolean hasNoCommand;
 
@@ -157,13 +169,29 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
         .orElse("");
   }
 
-  /** Returns a failure that names the right property, if one is missing or misspelled. */
-  public static Throwable explain(Throwable failure) {
+  /**
+   * Returns a failure that names the right property, if one is missing or misspelled, or the line
+   * that sets a refused value.
+   *
+   * @param isOfCommand whether a running command has failed. The command may have read a part's
+   *     files, which this configuration lacks, and which override every file except {@code .env}.
+   */
+  public static Throwable explain(Throwable failure, boolean isOfCommand) {
     String message = ErrorReport.userMessage(failure).orElse("");
     Matcher unknown = Pattern.compile("unknown property: (\\S+),").matcher(message);
-    return unknown.lookingAt()
-        ? new UserError(message + suggestionFor(unknown.group(1)))
-        : omittedMappings.explain(failure);
+    if (unknown.lookingAt()) {
+      return new UserError(message + suggestionFor(unknown.group(1)));
+    }
+    Matcher refused = Pattern.compile(REFUSED_VALUE).matcher(message);
+    if (configuration != null && refused.lookingAt()) {
+      ConfigValue value = configuration.readUnexpanded(refused.group(1));
+      Path file = Path.of(String.valueOf(value.getSourceName()));
+      if (Files.isRegularFile(file) && (!isOfCommand || file.endsWith(".env"))) {
+        int line = ConfigFile.read(file).lineOf(value.getNameProfiled());
+        return new UserError("%s: line %d: %s".formatted(file, line, message));
+      }
+    }
+    return omittedMappings.explain(failure);
   }
 
   @Override
@@ -199,8 +227,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     Set<String> uncommon = uncommonProperties(sources);
     // Quarkus's build has recorded the project's config/, which a training run does not select.
     uncommon.addAll(uncommonProperties(builder.getSources()));
-    omittedMappings =
-        PartProperties.configurationOf(sources).addToAndOmitIncompleteMappings(builder);
+    configuration = PartProperties.configurationOf(sources);
+    omittedMappings = configuration.addToAndOmitIncompleteMappings(builder);
     if (!builder.getDefaultValues().keySet().containsAll(uncommon)) {
       // Only the class index knows the names in @ConfigProperty, and reading it takes time.
       PartProperties.names().forEach(builder::withMappingIgnore);

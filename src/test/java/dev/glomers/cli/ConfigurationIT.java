@@ -55,6 +55,36 @@ class ConfigurationIT extends LauncherFixture {
     assertThat(result.err()).doesNotContain("backslash");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "GLOMERS_DATA_DIR=${BASE}/journals",
+        "GLOMERS_DATA_DIR=${MISSING}/journals",
+        "GLOMERS_DURABILITY=${GLOMERS_DURABILITY:-disk}",
+        "SMALLRYE_CONFIG_LOCATIONS=${SMALLRYE_CONFIG_LOCATIONS:-file}",
+        "GLOMERS_GOSSIP_INTERVAL=${INTERVAL:-100ms}"
+      })
+  void nodeRefusesAnExpandedValueWithItsLine(String line) throws Exception {
+    Files.writeString(workDirectory.resolve(".env"), "export BASE=\"$HOME/data\"\n" + line);
+    Result result = run(Map.of(), INIT, node("3b-broadcast").toString());
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.err().replaceAll("\\s+", " ")).contains(".env: line 2: ");
+    assertThat(workDirectory.resolve("$HOME")).doesNotExist();
+  }
+
+  @Test
+  @Tag("long")
+  void commandNamesTheLineOfARefusedValue() throws Exception {
+    Path file = writeConfig("application.properties", "# Mine\nglomers.data-dir=~/journals");
+    assertThat(run(Map.of(), "", glomers("config", "3b")).err().replaceAll("\\s+", " "))
+        .contains("application.properties: line 2: glomers.data-dir: cannot read \"~/journals\"");
+
+    Files.delete(file);
+    Files.writeString(workDirectory.resolve(".env"), "GLOMERS_PART_RATE=${RATE:-5}");
+    assertThat(run(Map.of(), "", glomers("simulate", "3b")).err().replaceAll("\\s+", " "))
+        .contains(".env: line 1: 3b-broadcast cannot run: glomers.part.rate");
+  }
+
   @Test
   void profileWithoutACommandRunsThatPartsNode() throws Exception {
     writeConfig("application-ids.properties", "glomers.challenge=unique-ids");

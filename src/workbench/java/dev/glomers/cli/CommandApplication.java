@@ -98,11 +98,12 @@ public class CommandApplication implements QuarkusApplication {
         Notice.print(misnamed.introduction());
         misnamed.optionLines().forEach(System.err::println);
       } else {
-        ErrorReport.print(ProcessConfig.explain(Objects.requireNonNullElse(e.getCause(), e)));
+        Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
+        ErrorReport.print(ProcessConfig.explain(failure, /* isOfCommand= */ true));
       }
     } catch (CommandLine.InitializationException e) {
       // A user's command could not be created, for example because it lacks a property.
-      ErrorReport.print(ProcessConfig.explain(e));
+      ErrorReport.print(ProcessConfig.explain(e, /* isOfCommand= */ true));
     } catch (IOException | UserError | ConfigurationException e) {
       ErrorReport.print(e); // The project in the working directory could not be built.
     }

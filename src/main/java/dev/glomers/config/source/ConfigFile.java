@@ -69,6 +69,15 @@ public record ConfigFile(String name, String text) {
     };
   }
 
+  /** Returns the number of the last line that sets a property, or 0 if no line does. */
+  public int lineOf(String property) {
+    List<String> keys =
+        text.lines()
+            .map(line -> Secrets.toVariableName(line.strip().split("[=:\\s]", 2)[0]))
+            .toList();
+    return keys.lastIndexOf(Secrets.toVariableName(property)) + 1;
+  }
+
   /** Returns the values by their keys. */
   Map<String, String> parse() {
     Properties properties = new Properties();

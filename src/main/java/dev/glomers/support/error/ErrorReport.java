@@ -35,6 +35,9 @@ public final class ErrorReport {
   private static final String EMPTY_VALUE =
       "The config property (\\S+) [^\"]*\"[\\s,]*\"[^\"]* Converter.*";
 
+  /** Begins SmallRye Config's message about a value that refers to itself. */
+  private static final String CYCLE_CODE = "SRCFG00025: ";
+
   private ErrorReport() {}
 
   /** Prints the failure on stderr. */
@@ -63,6 +66,9 @@ public final class ErrorReport {
       String details = rewordAll(suppressed.filter(text -> text.contains("The config property")));
       if (cause.getCause() instanceof ConfigurationException && !details.isEmpty()) {
         return Optional.of(details);
+      }
+      if (String.valueOf(cause.getMessage()).startsWith(CYCLE_CODE)) {
+        return Optional.of(rewordConfigProblem(cause.toString()));
       }
       if (cause instanceof OutOfMemoryError) {
         return Optional.of("out of memory: make the test smaller, or " + HeapAdvice.remedy());
@@ -100,10 +106,13 @@ public final class ErrorReport {
       String shown = Secrets.isOwnSetting(name) ? value : Secrets.concealValue(value);
       // A converter's reason may repeat the value, or a piece of it.
       String advice = adviceFor(malformed.group(3));
-      boolean mayLeak = shown.contains("${") && advice.equals(malformed.group(3));
+      boolean mayLeak =
+          shown.contains("${") && !Secrets.isOwnSetting(name) && advice.equals(malformed.group(3));
       return "%s: cannot read \"%s\"%s".formatted(name, shown, mayLeak ? "" : ": " + advice);
     }
     return text.replaceFirst(EMPTY_VALUE, "$1: the value is missing")
+        .replaceFirst(
+            "Recursive expression .* for (\\S+)", "$1: the value must not refer to itself")
         .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");
   }
 

@@ -1,12 +1,12 @@
 package dev.glomers.config.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,32 +51,37 @@ class ConfigFileTest {
         "export DIR=C:\\tools\\",
         "DIR=C:\\\\tools\\\\",
         "DIR=C:\\users\\me",
+        "DIR=\\\\\\users",
+        "# export JAVA_OPTS=-Xmx1g \\",
+        "RUN=docker run \\",
         "export DIR=\"$HOME/`id`\""
       })
   void lineOfAnotherToolHasNoEffectOnOurs(String line) throws IOException {
-    ConfigSource source = readEnv(line + "\r\nGLOMERS_DATA_DIR=${HOME:/}data\r\n");
-    assertThat(source.getValue("glomers.data-dir")).isEqualTo("${HOME:/}data");
+    for (String name : List.of("GLOMERS_DATA_DIR", "  GLOMERS_DATA_DIR", "glomers.data-dir")) {
+      ConfigSource source = readEnv(line + "\r\n" + name + "=${HOME:/}data\r\n");
+      assertThat(source.getValue("glomers.data-dir")).as(name).isEqualTo("${HOME:/}data");
+    }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\"$HOME/data\"", "${DIR:-data}", "~/data", "$(pwd)", "C:\\data"})
-  void valueOfOursThatNeedsAShellIsRefusedWithItsLine(String value) {
-    assertThatThrownBy(() -> readEnv("A=1\nGLOMERS_DATA_DIR=" + value))
-        .hasMessageContainingAll(".env: line 2", "GLOMERS_DATA_DIR");
-  }
+  @ValueSource(strings = {"data\\new", "data\\\\users", "data\\"})
+  void backslashInOurSettingIsAnOrdinaryCharacter(String value) throws IOException {
+    ConfigSource source = readEnv("GLOMERS_DATA_DIR='%s'\nNEXT=1".formatted(value));
 
-  @ParameterizedTest
-  @ValueSource(strings = {"'/a$b'", "/a$$b", "/a,\\\n  b"})
-  void valueOfOursThatNeedsNoShellIsAccepted(String value) throws IOException {
-    assertThat(readEnv("GLOMERS_DATA_DIR=" + value).getValue("glomers.data-dir"))
-        .startsWith("/a")
-        .endsWith("b");
+    assertThat(source.getValue("glomers.data-dir")).isEqualTo(value);
+    assertThat(source.getValue("next")).isEqualTo("1");
   }
 
   @Test
-  void continuationOfAnotherToolsLineIsNotOurs() throws IOException {
-    ConfigSource source = readEnv("RUN=docker run -e \\\n  GLOMERS_DATA_DIR=~/data \\\n  image");
-    assertThat(source.getValue("glomers.data-dir")).isNull();
+  void ourSettingMayContinueOnTheNextLine() throws IOException {
+    ConfigSource source = readEnv("GLOMERS_PART_NEMESIS=kill,\\\n  pause");
+    assertThat(source.getValue("glomers.part.nemesis")).isEqualTo("kill,pause");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MY_LIST", "GLOMERS_MY_LIST", "export MY_LIST"})
+  void usersOwnVariableHasEscapesAndContinuesAsInQuarkus(String name) throws IOException {
+    assertThat(readEnv(name + "=a\\tb,\\\n  c=d").getProperties()).containsValue("a\tb,c=d");
   }
 
   @Test

@@ -1,0 +1,32 @@
+package dev.glomers.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DirectoryConverterTest {
+  private final DirectoryConverter converter = new DirectoryConverter();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"~", "$HOME", "$(pwd)", "`pwd`", "\"", "bob's", "-data", "a\\b", "a\nb"})
+  void nameInShellSyntaxIsRefusedUnlessTheDirectoryExists(String name, @TempDir Path directory)
+      throws IOException {
+    String path = directory.resolve(name).resolve("journals").toString();
+    assertThatIllegalArgumentException().isThrownBy(() -> converter.convert(path));
+
+    Files.createDirectory(directory.resolve(name));
+    assertThat(converter.convert(path)).isEqualTo(path);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"journals", "../my data/run-1", "/missing/v1.0~beta/café (2)"})
+  void ordinaryPathIsAccepted(String path) {
+    assertThat(converter.convert(path)).isEqualTo(path);
+  }
+}
