@@ -19,7 +19,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [1, 2, 3a, 3b, 3c, 3d, 3e, 4, 5a, 5b, 5c, 6a, 6b, 6c, g-set, pn-counter, lin-kv, txn-list-append]
-        # These parts keep journals, and one test must not find those of the test before it.
+        # The Raft parts sync their journals, and a test must not recover those of the last test.
         include:
           - { part: lin-kv, test-count: 5 }
           - { part: txn-list-append, test-count: 5 }
