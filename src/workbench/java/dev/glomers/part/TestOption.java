@@ -186,7 +186,7 @@ public record TestOption<T>(
           STRING_LIST,
           List.of(),
           "The consistency models that transactions must satisfy, separated by commas, such"
-              + " as read-committed. The value none stands for strict-serializable.");
+              + " as read-committed. If none is named, strict-serializable applies.");
 
   public static final TestOption<Integer> KEY_COUNT =
       declare(
