@@ -17,17 +17,12 @@ class FaultsReferenceTest {
 
   @Test
   void tableOfFaultsIsUpToDate() throws IOException {
-    StringBuilder table = new StringBuilder("| Fault | Effect | Exposes | Nodes | Maelstrom |\n");
-    table.append("| --- | --- | --- | --- | --- |\n");
+    StringBuilder table = new StringBuilder("| Fault | Effect | Nodes | Maelstrom |\n");
+    table.append("| --- | --- | --- | --- |\n");
     for (Fault fault : Fault.values()) {
       table.append(
-          "| `%s` | %s | %s | %s | %s |\n"
-              .formatted(
-                  fault.id(),
-                  fault.description(),
-                  fault.exposedBugs(),
-                  nodesOf(fault),
-                  maelstromAnswer(fault)));
+          "| `%s` | %s | %s | %s |\n"
+              .formatted(fault.id(), fault.description(), nodesOf(fault), maelstromAnswer(fault)));
     }
     new GeneratedSection(PAGE, "faults").assertIsUpToDate(table.toString());
   }

@@ -19,7 +19,6 @@ public enum Fault {
   PARTITION(
       Partition.NAME,
       "Drops all messages between certain nodes, in one of [four shapes](#partition-shapes).",
-      "missing retransmission, split brain, stale reads",
       NodeKind.ALL,
       InMaelstrom.YES,
       Injection.partition(Partition.NAME, Partition::draw)),
@@ -27,7 +26,6 @@ public enum Fault {
   ONE_WAY(
       "one-way",
       "Drops the messages from a random group of nodes to the other nodes.",
-      "code that assumes symmetric links",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.partition("one-way", Partition::drawOneWay)),
@@ -35,7 +33,6 @@ public enum Fault {
   LOSS(
       "loss",
       "Drops some messages between nodes.",
-      "missing retries, operations that are applied twice",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.hazard(Hazard.LOSS, "messages lost")),
@@ -43,7 +40,6 @@ public enum Fault {
   DUPLICATION(
       "duplication",
       "Delivers some messages between nodes twice.",
-      "handlers that are not idempotent",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.hazard(Hazard.DUPLICATION, "messages duplicated")),
@@ -52,7 +48,6 @@ public enum Fault {
       "reordering",
       "Delays some messages between nodes by at most 2 s, so that later messages overtake"
           + " them.",
-      "code that assumes FIFO links",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.reordering(Duration.ofSeconds(2))),
@@ -60,7 +55,6 @@ public enum Fault {
   LATENCY(
       "latency",
       "Delays every message between nodes, and to and from services.",
-      "fixed timeouts, retry storms, mishandled late replies",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.delay(Delay.LATENCY_SPIKE, "more")),
@@ -70,7 +64,6 @@ public enum Fault {
       "Crashes a random group of nodes, and later restarts it. A node loses its memory,"
           + " [most of its messages](#nodes-that-are-down) and, in the simulator, some of its"
           + " unsynced writes.",
-      "writes acknowledged before they are durable, reused IDs, late replies",
       NodeKind.ALL,
       InMaelstrom.IN_DEVELOPMENT,
       Injection.KILL),
@@ -79,7 +72,6 @@ public enum Fault {
       "pause",
       "Suspends a random group of nodes, whose timers wait, and whose messages"
           + " [wait or are lost](#nodes-that-are-down).",
-      "deposed leaders that go on, expired leases, late replies",
       NodeKind.ALL,
       InMaelstrom.IN_DEVELOPMENT,
       Injection.PAUSE),
@@ -88,7 +80,6 @@ public enum Fault {
       "clock",
       "Moves each node's wall clock forward or backward by at most an hour. Timers and the"
           + " monotonic clock are not affected.",
-      "IDs and orders that rely on timestamps",
       Set.of(NodeKind.JAVA, NodeKind.PREEMPTIBLE_MODULE, NodeKind.OTHER_MODULE),
       InMaelstrom.NO,
       Injection.clockJump(Duration.ofHours(1))),
@@ -98,7 +89,6 @@ public enum Fault {
       "Interrupts goroutines at random function calls and Rust threads at random atomic operations,"
           + " and delays a node's input so that it"
           + " handles several messages at once.",
-      "maps without a lock, and other data races",
       Set.of(NodeKind.PREEMPTIBLE_MODULE),
       InMaelstrom.NO,
       Injection.flag(ActiveFaults::setPreempting, "threads are preempted at random")),
@@ -108,14 +98,12 @@ public enum Fault {
       "Holds back a node's input for at most 30 ms, so that several messages arrive together, and"
           + " switches between their handlers where these take or release a lock, or use an atomic"
           + " variable. While it is active, it replaces `preemption`.",
-      "a check and an update in two critical sections, data that escapes its lock, deadlocks",
       Set.of(NodeKind.PREEMPTIBLE_MODULE),
       InMaelstrom.NO,
       Injection.flag(ActiveFaults::setInterleaving, "handlers run at the same time")),
   SLOW_SERVICES(
       "slow-services",
       "Delays the handling of every request by a service, such as `lin-kv`.",
-      "races between a read and a write, effects after a timeout",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.delay(Delay.SERVICE, "for each request")),
@@ -123,7 +111,6 @@ public enum Fault {
   SERVICE_LOSS(
       "service-loss",
       "Drops some requests to services, and some of their replies.",
-      "code that treats a timeout as a failure",
       NodeKind.ALL,
       InMaelstrom.NO,
       Injection.hazard(Hazard.SERVICE_LOSS, "requests and replies lost")),
@@ -131,7 +118,6 @@ public enum Fault {
   SLOW_DISK(
       "slow-disk",
       "Delays every sync and every opening of a journal.",
-      "with `kill`, replies that do not wait for the sync",
       Set.of(NodeKind.JAVA),
       InMaelstrom.NO,
       Injection.delay(Delay.DISK_SYNC, "for each sync")),
@@ -140,7 +126,6 @@ public enum Fault {
       "failing-sync",
       "Makes some syncs fail, at a tenth of the usual probability. The node crashes, and"
           + " restarts a second later.",
-      "bugs in the recovery from a crash during a write",
       Set.of(NodeKind.JAVA),
       InMaelstrom.NO,
       Injection.hazard(Hazard.SYNC_FAILURE, /* divisor= */ 10, "syncs fail")),
@@ -148,7 +133,6 @@ public enum Fault {
   FULL_DISK(
       "full-disk",
       "Makes every write to a journal fail.",
-      "ignored write errors, nodes that never resume",
       Set.of(NodeKind.JAVA),
       InMaelstrom.NO,
       Injection.flag(ActiveFaults::setDiskFull, "disks are full")),
@@ -158,7 +142,6 @@ public enum Fault {
       "Makes some crashes damage the node's journal, so it needs `kill` or `failing-sync`."
           + " The node truncates a torn last record, logs that and starts. After damage to an"
           + " earlier record, the node never starts again, and only safety is checked.",
-      "designs that are unsafe once a node is lost for good",
       Set.of(NodeKind.JAVA),
       InMaelstrom.NO,
       Injection.hazard(Hazard.RECORD_DAMAGE, "kills damage a record"));
@@ -176,7 +159,6 @@ public enum Fault {
 
   private final String id;
   private final String description;
-  private final String exposedBugs;
   private final Set<NodeKind> nodeKinds;
   private final InMaelstrom inMaelstrom;
   private final Injection injection;
@@ -184,13 +166,11 @@ public enum Fault {
   Fault(
       String id,
       String description,
-      String exposedBugs,
       Set<NodeKind> nodeKinds,
       InMaelstrom inMaelstrom,
       Injection injection) {
     this.id = id;
     this.description = description;
-    this.exposedBugs = exposedBugs;
     this.nodeKinds = nodeKinds;
     this.inMaelstrom = inMaelstrom;
     this.injection = injection;
@@ -204,11 +184,6 @@ public enum Fault {
   /** Says what the fault does, in Markdown for the manual. */
   String description() {
     return description;
-  }
-
-  /** Lists the bugs that the fault typically exposes, in Markdown for the manual. */
-  String exposedBugs() {
-    return exposedBugs;
   }
 
   public boolean worksOn(NodeKind nodes) {
