@@ -154,10 +154,9 @@ class AnomaliesReferenceTest {
         checks.stream()
             .map(check -> check.description().replaceFirst(":.*", "").replace("1", "N"))
             .collect(toSet());
-    assertThat(
-            Pattern.compile("(?m)^- \\*\\*(.+?)\\*\\*:")
-                .matcher(GeneratedSection.readPage(PAGE))
-                .results())
+    String page = GeneratedSection.readPage(PAGE);
+    String section = page.substring(page.indexOf("## Not checked"));
+    assertThat(Pattern.compile("\\*\\*(.+?)\\*\\*").matcher(section).results())
         .extracting(item -> item.group(1))
         .as("the list 'Not checked' in %s", PAGE)
         .containsExactlyInAnyOrderElementsOf(names);
