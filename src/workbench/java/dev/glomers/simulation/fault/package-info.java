@@ -8,6 +8,8 @@
  * regenerate the manual with {@code FaultsReferenceTest}. A fault that strikes single messages or
  * disk operations also needs a hazard or a delay in {@link
  * dev.glomers.simulation.network.ActiveFaults}. The network or the disk then consults that setting,
- * and counts an effect under a key such as {@code duplication: duplicated}.
+ * and counts an effect under a key such as {@code duplication: duplicated}. Draw random numbers
+ * only while the fault is active, or stored seeds would change. If the fault drops messages, add
+ * its reason to {@code LOSS_CAUSES} in the visualizer's {@code faults.js}.
  */
 package dev.glomers.simulation.fault;
