@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the walkthroughs in {@code src/docs/course}. Every step but the first of a walkthrough has
- * three shell blocks: a command that fails with the previous step's solution, a link to the same
- * run, and the same command with the step's own solution. {@code ManualIT} runs the two commands,
- * and compares their exit statuses and their output with the page.
+ * two shell blocks: a command that fails with the previous step's solution, and a link to the same
+ * run. {@code ManualIT} runs the command, and compares its exit status and its output with the
+ * page. The step then names its own solution, which passes that run.
  */
 class CourseTest {
   private static final Path COURSE = Path.of("src/docs/course");
@@ -66,10 +67,10 @@ class CourseTest {
 
   @ParameterizedTest
   @MethodSource("laterSteps")
-  void stepBeginsWithAFailingCommandAndEndsWithAPassingOne(Step step) {
+  void stepBeginsWithAFailingCommandAndItsLink(Step step) {
     assertThat(step.shellBlocks())
         .extracting(block -> String.join(" ", block.tags()))
-        .containsExactly("sh status=1", "sh not-run", "sh");
+        .containsExactly("sh status=1", "sh not-run");
   }
 
   @ParameterizedTest
@@ -100,24 +101,32 @@ class CourseTest {
   @ParameterizedTest
   @MethodSource("laterSteps")
   void linkShowsAFailure(Step step) {
-    SimulatedRun linked = SimulatedRun.of(RunAddress.parse(link(step)), Parts.find()::get);
-    Run run = linked.simulation().run(linked.seed());
-
-    boolean exceedsLimit =
-        linked.official() && !run.measured().overLimit(linked.part().limit()).isEmpty();
-    assertThat(!run.valid() || exceedsLimit).isTrue();
+    assertThat(passes(link(step))).isFalse();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("laterSteps")
-  void passingCommandChangesOnlyTheSolutionAndItsTuning(Step step) {
-    Map<String, String> failing = parametersOf(step.shellBlocks().get(0));
-    Map<String, String> passing = parametersOf(step.shellBlocks().get(2));
-    for (Map<String, String> parameters : List.of(failing, passing)) {
-      parameters.keySet().removeIf(name -> name.matches("solution|glomers\\.textbook\\..*"));
-    }
+  void ownSolutionPassesTheSameRun(Step step) {
+    String option =
+        step.section().inlineCode().stream()
+            .filter(code -> code.startsWith("--solution "))
+            .findFirst()
+            .orElseThrow();
+    String address =
+        link(step)
+            .replaceFirst("solution=[^&]+", option.replace("--solution ", "solution="))
+            .replaceAll("&glomers\\.textbook\\.[^&]+", "");
 
-    assertThat(passing).isEqualTo(failing);
+    assertThat(passes(address)).isTrue();
+  }
+
+  private static boolean passes(String address) {
+    SimulatedRun linked = SimulatedRun.of(RunAddress.parse(address), Parts.find()::get);
+    Run run = linked.simulation().run(linked.seed());
+    boolean exceedsLimit =
+        linked.official() && !run.measured().overLimit(linked.part().limit()).isEmpty();
+    return run.valid() && !exceedsLimit;
   }
 
   @ParameterizedTest
