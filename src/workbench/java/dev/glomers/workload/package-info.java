@@ -20,7 +20,13 @@
  * }</pre>
  *
  * <p>Each checker declares its {@linkplain dev.glomers.workload.AnomalyKind kinds of anomalies} in
- * an {@link dev.glomers.workload.AnomalyCatalog}. The page {@code src/docs/contributing.md} says
- * how to add a kind or a workload.
+ * an {@link dev.glomers.workload.AnomalyCatalog}. To add a kind, declare it there and report it
+ * from the checker. Add a history that has the anomaly to {@code anomaly-examples.md}, plant the
+ * bug in the workload's fixture, such as {@code EchoBugs}, and find a seed for it.
+ *
+ * <p>To add a workload, copy the package of {@code EchoWorkload}, and register its {@code
+ * WorkloadType} in {@code Workloads}. Its checker may require convergence only where {@code
+ * EndState.isAtCoreNode} is true. Then add its anomalies, list its planted bugs in {@code
+ * PlantedBugsTest}, and add a challenge that solves it, as {@code src/docs/contributing.md} says.
  */
 package dev.glomers.workload;

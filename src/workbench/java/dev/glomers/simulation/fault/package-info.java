@@ -10,6 +10,7 @@
  * dev.glomers.simulation.network.ActiveFaults}. The network or the disk then consults that setting,
  * and counts an effect under a key such as {@code duplication: duplicated}. Draw random numbers
  * only while the fault is active, or stored seeds would change. If the fault drops messages, add
- * its reason to {@code LOSS_CAUSES} in the visualizer's {@code faults.js}.
+ * its reason to {@code LOSS_CAUSES} in the visualizer's {@code faults.js}. List the fault in {@code
+ * glomers.part.withstands} for the parts that tolerate it.
  */
 package dev.glomers.simulation.fault;
