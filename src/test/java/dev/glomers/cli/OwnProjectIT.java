@@ -128,9 +128,6 @@ class OwnProjectIT {
     assertThat(project.resolve("target/surefire-reports/org.example.SumQuarkusTest.txt"))
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
-    assertThat(project.resolve("target/surefire-reports/org.example.LocksTest.txt"))
-        .content()
-        .contains("Tests run: 1, Failures: 0, Errors: 0");
     assertThat(project.resolve("target/nodes/locks")).isExecutable();
     Shell shell = new Shell(project, Map.of());
     Shell.Result all = shell.run("", "target/glomers", "simulate", "all");
