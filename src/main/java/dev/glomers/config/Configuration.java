@@ -4,6 +4,7 @@ import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.config.required.RequiredProperties;
 import dev.glomers.config.source.ChallengeDefaults;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigSourceInterceptor;
@@ -78,9 +79,15 @@ public final class Configuration {
     return unvalidated.getOptionalValue(property, String.class);
   }
 
-  /** Returns a property's value with its source, even if some values cannot be expanded. */
+  /**
+   * Returns a property's raw value with its source. This method adds no further source, because the
+   * value that names such a source may be the faulty one.
+   */
   public ConfigValue readUnexpanded(String property) {
-    return Expressions.withoutExpansion(() -> buildUnvalidated().getConfigValue(property));
+    SmallRyeConfigBuilder builder =
+        new SmallRyeConfigBuilder().withCustomizers(new QuarkusConfigBuilderCustomizer());
+    builder.addDefaultInterceptors().addSystemSources().withSources(sources);
+    return Expressions.withoutExpansion(() -> builder.build().getConfigValue(property));
   }
 
   /**

@@ -91,7 +91,7 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
 
   /** Matches the start of a message about a value. The group names its property or variable. */
   private static final String REFUSED_VALUE =
-      "(?:\\S+ cannot run: )?(\\w+\\.[\\w.-]+|[A-Z\\d_]+): ";
+      "(?:\\S+ cannot run: )?([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
 
   /** The sources that the main method has selected, until Quarkus has read them. */
   private static final AtomicReference<@Nullable Supplier<List<ConfigSource>>> SELECTED =

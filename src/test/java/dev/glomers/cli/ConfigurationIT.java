@@ -56,11 +56,14 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @ParameterizedTest
+  @Tag("long")
   @ValueSource(
       strings = {
         "GLOMERS_DATA_DIR=${BASE}/journals",
         "GLOMERS_DATA_DIR=${MISSING}/journals",
         "GLOMERS_DURABILITY=${GLOMERS_DURABILITY:-disk}",
+        "_3B_BROADCAST_GLOMERS_DURABILITY=$DURABILITY",
+        "GLOMERS_DURABILITY=${MISSING-disk}",
         "SMALLRYE_CONFIG_LOCATIONS=${SMALLRYE_CONFIG_LOCATIONS:-file}",
         "GLOMERS_GOSSIP_INTERVAL=${INTERVAL:-100ms}"
       })

@@ -113,6 +113,7 @@ public final class ErrorReport {
     return text.replaceFirst(EMPTY_VALUE, "$1: the value is missing")
         .replaceFirst(
             "Recursive expression .* for (\\S+)", "$1: the value must not refer to itself")
+        .replaceFirst("Could not expand value (\\S+) in property (\\S+)", "$2: $1 is not set")
         .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");
   }
 

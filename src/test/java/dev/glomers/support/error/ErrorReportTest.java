@@ -163,7 +163,7 @@ class ErrorReportTest {
   @Test
   void problemOfAnUnknownFormLosesOnlyItsClassNameAndCode() {
     assertThat(messageFor(Map.of("glomers.gossip.interval", "${not.set}")))
-        .isEqualTo("Could not expand value not.set in property glomers.gossip.interval");
+        .isEqualTo("glomers.gossip.interval: not.set is not set");
   }
 
   private static Throwable failureToRead(String name, String value) {
