@@ -7,7 +7,7 @@ const charts = { diagram: [], latencies: [], hiddenTypes: new Set(), hiddenKinds
 const outcomeInk = outcome => ({ ok: ink.good, fail: ink.bad, info: ink.warn })[outcome];
 
 function shadeFaults(pen, run, x, height) {
-  for (const { time, end } of [...run.faults, ...run.stops.filter(stop => !run.faults.some(fault => fault.time === stop.time))]) {
+  for (const { time, end } of [...run.faults, ...run.stops.filter(stop => !stop.isPartOfFault)]) {
     pen.use(ink.bad, 0.09).box(x(time), 0, x(Math.min(end, run.end)) - x(time), height);
   }
 }
@@ -53,6 +53,14 @@ function drawOverview(run) {
   Object.assign(ui.overview, { ariaValueMax: run.end / SECOND, ariaValueNow: view.now / SECOND });
 }
 
+/** A message that waits runs along the lane of its receiver, just above the line of the outage. */
+function drawWait(pen, { lost }, arrival, endX) {
+  const start = { x: arrival.x, y: arrival.y - 5 }, end = { x: endX, y: start.y };
+  pen.line(start, end).dot(start, 2.5);
+  if (lost) pen.use(ink.bad).cross(end, 3);
+  else pen.head(start, end, 5);
+}
+
 function drawDiagram(run) {
   const { now, followed } = view, span = Math.min(view.span, run.end), width = ui.diagram.clientWidth - LEFT - RIGHT;
   // The diagram stands still while the moment is in it: to draw it for each step would cost frames.
@@ -73,11 +81,12 @@ function drawDiagram(run) {
   charts.diagram = [];
   const messages = inside(run.messages, run.longestWay).filter(each => !charts.hiddenTypes.has(each.type)), few = messages.length < 150;
   for (const message of messages) {
-    const { time, end, lost, src, dest } = message, carries = followed?.carriers.has(message);
-    const start = { x: x(time), y: y.get(src) }, due = end === Infinity ? time + run.latency : Math.max(end, lost ? time + run.latency : 0);
+    const { time, end, src, dest } = message, carries = followed?.carriers.has(message), landing = endOfFlight(message), lost = message.lost && !waits(message);
+    const start = { x: x(time), y: y.get(src) }, due = landing === Infinity ? time + run.latency : Math.max(landing, lost ? time + run.latency : 0);
     const to = between(start, { x: x(due), y: y.get(dest) }, lost ? 0.6 : 1), alpha = carries ? 1 : followed ? 0.2 : few ? 0.9 : 0.5;
     pen.use(carries ? ink.value : message.colour, alpha, carries && few ? 2 : 1).line(start, to);
-    if (lost) pen.use(ink.bad, alpha).cross(to, 3);
+    if (waits(message)) drawWait(pen, message, to, x(Math.min(end, run.end)));
+    else if (lost) pen.use(ink.bad, alpha).cross(to, 3);
     else if (few) pen.head(start, to, 5);
     charts.diagram.push({ from: start, to, message });
   }
@@ -105,7 +114,7 @@ function drawDiagram(run) {
 function labelCharts(run) {
   chips(ui.types, run.types, colourOfType, charts.hiddenTypes, changed);
   legend(ui.marks, [["▪", ink.good, "operation ok"], ["▪", ink.bad, "failed"], ["▪", ink.warn, "unknown"], ["┅", ink.bad, "killed"],
-    ["┅", ink.warn, "paused"], ["█", ink.bad + "30", "fault"], ["▂▅", ink.dim, "messages"], ["▼", ink.accent, "injected by you"], ["▼", ink.bad, "anomaly"]]);
+    ["┅", ink.warn, "paused"], run.stops.length > 0 && ["•→", ink.dim, "waits"], ["█", ink.bad + "30", "fault"], ["▂▅", ink.dim, "messages"], ["▼", ink.accent, "injected by you"], ["▼", ink.bad, "anomaly"]]);
 }
 
 function drawLatencies(run) {
@@ -156,7 +165,9 @@ function showTip(lines, event) {
   ui.tip.hidden = !thing;
   if (!thing) return;
   const ended = thing.end < Infinity, json = message ? message.body : [JSON.stringify(operation.request), operation.reply].join("\n").trim();
-  const fate = thing.lost ? `It is lost, because ${describeLoss(thing.lost)}.`
+  const delivery = message ?? operation.delivery;
+  const fate = delivery?.end < Infinity && (waits(delivery) || (operation && delivery.lost)) ? describeEnd(delivery)
+    : thing.lost ? `It is lost, because ${describeLoss(thing.lost)}.`
     : ended ? `It takes ${((thing.end - thing.time) / 1e6).toFixed(1)} ms.` : "Its end is not recorded.";
   const sentences = message ? describeSending(message) : describeInvocation(operation) + (ended ? " " + describeCompletion(operation) : "");
   ui.tip.replaceChildren(make("p", `${seconds(thing.time)}: ${sentences} ${fate}`), view.showsJson ? make("code", brief(json, 400)) : "");

@@ -130,7 +130,8 @@ function drawCards(run) {
     const id = card.name, holds = shown.get(id), { status } = run.state(id), width = cardTextWidth(), small = hasSmallCards();
     const { headline, unit, progress, goal, notes } = describeNode(run, id, view.index) ?? cardContent(run, id, holds, most);
     const ahead = whyAhead(run, id), has = hasFollowed(id), chosen = view.chosen.includes(id), runs = status === "running";
-    fill(card, [width, status, headline, progress, goal, !small && notes[0], holds.role, ahead, has, chosen, apart.includes(id)], () => {
+    const waiting = run.nodes.get(id).affected.filter(message => isWaiting(message, view)).length;
+    fill(card, [width, status, waiting, headline, progress, goal, !small && notes[0], holds.role, ahead, has, chosen, apart.includes(id)], () => {
       card.className = `node ${status === UNBORN.status ? "unborn" : status}${has ? " has" : ""}`;
       card.ariaPressed = chosen;
       card.title = ahead;
@@ -139,7 +140,8 @@ function drawCards(run) {
       const figure = [{ tag: "strong", text: runs ? headline : status, size: small ? 11 : 18 },
         { tag: "b.info", text: runs && ahead && "*", size: nameSize }, detail(runs && unit)];
       return [fittedLine(width, title), (headline || !runs) && fittedLine(width, figure),
-        unit && gauge(progress, goal), runs && !small && fittedNote(width, 2, notes)];
+        unit && gauge(progress, goal), runs && !small && fittedNote(width, 2, notes),
+        waiting > 0 && make("span.queue", count(waiting), !small && " waiting", { title: "Messages and requests that wait at this node" })];
     });
   }
   const isAheadOfHub = holds => progressOf(holds)?.[1] > progressOf(shown.get(String(holds.role).replace("leaf of ", "")) ?? {})?.[1];
@@ -150,7 +152,7 @@ function drawCards(run) {
   legend(ui.legend, [
     ...run.types.slice(0, 9).map(type => ["●", colourOfType(type), type]), ["✕", ink.bad, "lost"],
     fullGauge && ["▬", ink.good, fullGauge], fullGauge && ["▬", ink.warn, "behind"], ["╌╌", ink.bad, "partition"], ["╌→", ink.bad, "one way"],
-    apart.length > 0 && ["⊘", ink.bad, "cut off from a majority"], view.followed && ["■", ink.value, "holds or carries the value"]]);
+    run.stops.length > 0 && hasSmallCards() && ["▮", ink.warn, "messages that wait"], apart.length > 0 && ["⊘", ink.bad, "cut off from a majority"], view.followed && ["■", ink.value, "holds or carries the value"]]);
 }
 
 /** The line from the edge of one card to that of another, shifted to its right. */
@@ -195,12 +197,14 @@ function drawCluster(run) {
   // A message that takes no time is still seen for a moment.
   const least = Math.min(view.speed, 5) * 0.25 * SECOND, step = latest(run.steps);
   const current = !view.playing && step?.time === now && step.message;
-  const first = leading(run.messages, each => each.time < now - Math.max(least, run.longestWay, run.latency));
-  for (const message of run.messages.slice(first, past(run.messages)).slice(-2000)) {
-    const way = Math.max(least, message.end < Infinity ? message.end - message.time : run.latency, message.lost ? run.latency : 0);
-    const over = message.endAt < index, lost = over && message.lost, share = message === current && over ? 1 : (now - message.time) / way;
+  const first = leading(run.messages, each => each.time < now - Math.max(least, run.longestFlight, run.latency));
+  const recentlySent = run.messages.slice(first, past(run.messages)).slice(-2000);
+  for (const message of new Set([...recentlySent, ...current ? [current] : []])) {
+    const landing = endOfFlight(message), hasLanded = waits(message) && landing <= now;
+    const way = Math.max(least, landing < Infinity ? landing - message.time : run.latency, message.lost && !waits(message) ? run.latency : 0);
+    const over = message.endAt < index, lost = over && message.lost, share = hasLanded || (message === current && over) ? 1 : (now - message.time) / way;
     if (share >= 1 && message !== current) continue;
-    const { from, to, link } = wire(message.src, message.dest, many ? 2 : 5), reach = clamp(share, 0.04, lost ? 0.5 : 0.96);
+    const { from, to, link } = wire(message.src, message.dest, many ? 2 : 5), reach = clamp(share, 0.04, lost && !message.outage ? 0.5 : 0.96);
     const at = between(from, to, reach), carries = followed?.carriers.has(message), alpha = followed && !carries ? 0.3 : 1;
     const colour = carries ? ink.value : message.colour;
     pen.use(colour, alpha / 2, 2.5).line(between(from, to, message === current ? 0 : Math.max(0, reach - 0.2)), at);

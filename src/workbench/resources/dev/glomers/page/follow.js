@@ -66,6 +66,9 @@ function wayOf(run, operation) {
       add({ ...each, bad: true }, id + (status === "killed" ? " is killed, and forgets it." : read ? " omits it in a read." : " drops it."));
     }
   }
+  const { delivery } = operation;
+  if (delivery && waits(delivery)) add({ at: delivery.at, time: delivery.time }, describeWait(delivery));
+  if (delivery?.lost || (delivery?.redelivered && reached)) add({ at: delivery.endAt, time: delivery.end, bad: Boolean(delivery.lost) }, describeEnd(delivery));
   for (const alike of Map.groupBy(carriers, ({ src, dest, lost }) => [src, dest, lost].join()).values()) {
     const [{ src, dest, type, lost, endAt: at, end: time }] = alike;
     const more = alike.length > 1 ? ` The same happens to ${plural(alike.length - 1, "later message")}.` : "";

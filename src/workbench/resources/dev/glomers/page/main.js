@@ -146,7 +146,7 @@ function openAddress() {
 function timeOfAct(what) {
   const drawn = cluster.lines.map(line => line.message).filter(each => each && !each.lost && what === `lose ${each.src} ${each.dest}`);
   const message = drawn.find(each => each.endAt >= view.index) ?? drawn.findLast(each => each.end < view.now);
-  return message ? clamp(message.end - 2, 0, view.now) : view.now;
+  return message ? clamp(endOfFlight(message) - 2, 0, view.now) : view.now;
 }
 
 function act(what) {

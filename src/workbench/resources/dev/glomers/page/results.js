@@ -30,7 +30,22 @@ function summaryOf({ result, ids, end }) {
   ];
 }
 
-function tablesOf({ result, steps, notes, faults, logs }) {
+/** The faults, together with the kills and pauses that are part of no fault, such as the user's. */
+function faultTable({ faults, stops }) {
+  const periods = [...faults.map(fault => ({ ...fault, words: describeFaultStart(fault.name, fault.what) })),
+    ...stops.filter(stop => !stop.isPartOfFault).map(stop => ({ ...stop, words: `${stop.name} is ${stop.status}.` }))];
+  return table(["from", "to", "what"], periods.sort((a, b) => a.at - b.at).map(({ time, end, words }) =>
+    [...[time, end].map(each => each < Infinity && seconds(each).replace(" ", "\u00a0")), words]));
+}
+
+function outageTable({ nodes }) {
+  const affected = [...nodes.values()].flatMap(node => node.affected).filter(each => each.lost || each.redelivered || waits(each));
+  const ofServers = countFates(affected.filter(each => !each.operation)), ofClients = countFates(affected.filter(each => each.operation));
+  return table(["fate", "from servers", "from clients"], ofServers.map(([fate, number], i) => [fate, count(number), count(ofClients[i][1])]));
+}
+
+function tablesOf(run) {
+  const { result, steps, notes, faults, stops, logs } = run;
   const traffic = Object.entries(result.traffic).sort(([, [a]], [, [b]]) => b - a).map(([kind, [messages, bytes]]) =>
     [kind.replace(/\w+ /, ""), kind.split(" ")[0], count(messages), result.operations > 0 && count(messages / result.operations), count(Math.round(bytes / messages))]);
   const uncounted = allServerMessages(result) - result.messages;
@@ -40,8 +55,8 @@ function tablesOf({ result, steps, notes, faults, logs }) {
     section("The story", list(steps.length <= LONGEST_STORY ? steps : notes)),
     section("Messages by type", { className: "traffic" }, table(["type", "with", "messages", "per op", "bytes"], traffic),
       uncounted > 0 && make("p.hint", `The servers sent ${count(uncounted)} of these messages after Maelstrom's test would have ended. The figures above count only their first ${count(result.messages)}.`)),
-    faults.length > 0 && section("Faults", make("p", result.effects), table(["from", "to", "what"],
-      faults.map(({ time, end, name, what }) => [...[time, end].map(each => each < Infinity && seconds(each).replace(" ", "\u00a0")), describeFaultStart(name, what)]))),
+    faults.length + stops.length > 0 && section("Faults", make("p", result.effects), faultTable(run)),
+    stops.length > 0 && section("Messages to nodes that were down", { className: "outages" }, outageTable(run)),
     logs.length > 0 && section("What the nodes logged", list(logs)),
   ];
 }

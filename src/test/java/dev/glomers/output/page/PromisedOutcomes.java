@@ -155,7 +155,9 @@ final class PromisedOutcomes {
     assertThat(run.events("sent"))
         .allMatch(message -> message.text(1).equals("n0") || message.text(2).equals("n0"));
     // Messages that were in flight at 4 s still arrive.
+    List<String> messageIds = run.events("sent").stream().map(message -> message.text(0)).toList();
     assertThat(run.events("delivered"))
+        .filteredOn(delivery -> messageIds.contains(delivery.text(0)))
         .noneMatch(delivery -> delivery.seconds() > 4.1 && delivery.seconds() < 9);
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Produces the events from which the visualizer draws stores, logs and registers: {@code accessed},
- * {@code inspectable}, {@code registers}, {@code followUp} and {@code replied}. The script {@code
+ * {@code inspectable}, {@code registers} and {@code replied}. The script {@code
  * modules/pictures.js} receives them.
  */
 final class PictureEvents {
@@ -45,13 +45,6 @@ final class PictureEvents {
         && registerWatcher.watchWrittenKeys(request.message())) {
       // A node may have changed its register while the key was not watched.
       registerWatcher.nodes().forEach(node -> sendRegisterChanges(timeNanos, node));
-    }
-  }
-
-  /** Handles a further request of an operation. A poll commits its offsets with such a request. */
-  void requestedAgain(long timeNanos, String operationId, Packet request, String type) {
-    if (type.equals("commit_offsets")) {
-      sender.send("followUp", timeNanos, operationId, request.body());
     }
   }
 

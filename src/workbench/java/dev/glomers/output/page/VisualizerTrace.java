@@ -38,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * and for a failure some {@code found} events and {@linkplain EventSink#sendDiagram diagrams}. A
  * {@link Recording} adds {@code again} events, which replace the setting's command. Only messages
  * between servers are sent as messages; a client's request and reply are attached to the client's
- * operation. A node's state is sent as the difference from its previous state.
+ * operation. Later events refer to a message or a request by the ID of its packet, because one
+ * client can have several requests at a node that is down. A node's state is sent as the difference
+ * from its previous state.
  *
  * <p>{@link PictureEvents} adds the events that serve only the pictures of the data.
  */
@@ -181,18 +183,21 @@ final class VisualizerTrace implements Trace {
     String body = packet.body();
     String type = messageType(packet, body);
     countTraffic(packet, type);
+    long id = packet.id();
+    long dueNanos = packet.dueNanos();
     if (packet.involvesClient()) {
       if (operationAwaitingRequest != null && Packet.isNode(packet.dest())) {
         operationIdByClient.put(packet.src(), operationAwaitingRequest);
-        sendEvent("request", timeNanos, operationAwaitingRequest, body);
+        sendEvent("request", timeNanos, operationAwaitingRequest, body, id, dueNanos);
         operationAwaitingRequest = null;
         pictures.requested(timeNanos, packet, type);
       } else if (operationIdByClient.containsKey(packet.src())) {
-        pictures.requestedAgain(timeNanos, operationIdByClient.get(packet.src()), packet, type);
+        // A poll commits its offsets with a further request.
+        sendEvent("followUp", timeNanos, operationIdByClient.get(packet.src()), body, id, dueNanos);
       }
     } else if (isBelowSizeLimit()) {
       sendEvent(
-          "sent", timeNanos, packet.id(), packet.src(), packet.dest(), type, body, sendReason);
+          "sent", timeNanos, id, packet.src(), packet.dest(), type, body, sendReason, dueNanos);
     }
   }
 
@@ -217,24 +222,34 @@ final class VisualizerTrace implements Trace {
 
   @Override
   public void delivered(long timeNanos, Packet packet) {
-    if (!isBelowSizeLimit()) {
+    if (isTracked(packet)) {
+      sendEvent("delivered", timeNanos, packet.id());
+    }
+    String operationId = operationIdByClient.get(packet.dest());
+    if (operationId == null || !isBelowSizeLimit()) {
       return;
     }
-    String senderOperationId = operationIdByClient.get(packet.src());
-    String receiverOperationId = operationIdByClient.get(packet.dest());
-    if (receiverOperationId != null) {
-      rememberReply(receiverOperationId, packet);
-    }
-    if (!packet.involvesClient()) {
-      sendEvent("delivered", timeNanos, packet.id());
-    } else if (senderOperationId != null) {
-      sendEvent("reached", timeNanos, senderOperationId);
-    } else if (receiverOperationId != null && displayedState(packet.src()).isEmpty()) {
+    rememberReply(operationId, packet);
+    if (displayedState(packet.src()).isEmpty()) {
       // This node does not expose its state, so the visualizer infers the state from its replies.
-      sendEvent("answer", timeNanos, receiverOperationId, packet.body());
-    } else if (receiverOperationId != null) {
-      pictures.replied(timeNanos, receiverOperationId, packet, messageType(packet, packet.body()));
+      sendEvent("answer", timeNanos, operationId, packet.body());
+    } else {
+      pictures.replied(timeNanos, operationId, packet, messageType(packet, packet.body()));
     }
+  }
+
+  @Override
+  public void metOutage(long timeNanos, Packet packet, String consequence) {
+    if (isTracked(packet)) {
+      sendEvent(consequence, timeNanos, packet.id());
+    }
+  }
+
+  /** Returns whether the visualizer has been sent a packet, and so needs to know its fate. */
+  private boolean isTracked(Packet packet) {
+    return packet.involvesClient()
+        ? operationIdByClient.containsKey(packet.src())
+        : isBelowSizeLimit();
   }
 
   @Override
@@ -250,7 +265,7 @@ final class VisualizerTrace implements Trace {
 
   @Override
   public void dropped(long timeNanos, Packet packet, String reason) {
-    if (!packet.involvesClient() && isBelowSizeLimit()) {
+    if (isTracked(packet)) {
       sendEvent("dropped", timeNanos, packet.id(), reason);
     }
   }

@@ -65,6 +65,9 @@ public final class Inbox {
   void add(Packet packet) {
     if (outage != null
         && (queued.size() >= outage.queueCapacity || clock.nowNanos() < pollEndNanos)) {
+      if (outage != Outage.DISCONNECTION && queued.size() >= outage.queueCapacity) {
+        packets.traceOutage(packet, "overflowed");
+      }
       pollEndNanos = 0;
       packets.drop(packet, outage.dropReason);
     } else {
@@ -127,6 +130,7 @@ public final class Inbox {
       } else {
         packets.traceDelay(
             packet, clock.nowNanos() - packet.dueNanos(), "it is redelivered after the restart");
+        packets.traceOutage(packet, "redelivered");
         queued.add(packet);
         redelivered.add(packet);
       }

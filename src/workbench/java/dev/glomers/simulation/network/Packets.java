@@ -33,6 +33,10 @@ final class Packets {
     }
   }
 
+  void traceOutage(Packet packet, String consequence) {
+    trace.metOutage(clock.nowNanos(), packet, consequence);
+  }
+
   void countDelivery() {
     finishedCount++;
   }

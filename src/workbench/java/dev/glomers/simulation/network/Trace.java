@@ -96,6 +96,15 @@ public interface Trace {
    */
   default void delayed(long timeNanos, Packet packet, PacketDelay delay) {}
 
+  /**
+   * Reports a consequence that an outage of its receiver has for a packet.
+   *
+   * @param consequence {@code overflowed} if the packet finds the receiver's queue full, just
+   *     before {@link #dropped}; {@code unread} if it enters the stdin of a paused process; or
+   *     {@code redelivered} if it is queued again after a restart
+   */
+  default void metOutage(long timeNanos, Packet packet, String consequence) {}
+
   /** Reports that a packet has been handed to its receiver. */
   default void delivered(long timeNanos, Packet packet) {}
 

@@ -234,8 +234,15 @@ public abstract class ServerNode {
     onStart();
     alive = true;
     world.invariantChecker().onNodeStarted(id);
-    world.network().connect(id, this::receive);
+    world.network().connect(id, this::deliver);
     traceTransition("started");
+  }
+
+  private void deliver(Packet packet) {
+    if (paused) {
+      world.trace().metOutage(nowNanos(), packet, "unread");
+    }
+    receive(packet);
   }
 
   /** Kills the process as Maelstrom does. */

@@ -3,10 +3,13 @@
 
 import { joinWithAnd, toSentence } from "./wording.js";
 
-/** The causes of a lost message that are not partitions, by the simulator's name for them. */
+/**
+ * The causes of a lost message that are not partitions, by the simulator's name for them.
+ * The cause "full" replaces the simulator's name after the event "overflowed".
+ */
 const LOSS_CAUSES = new Map([
-  ["dead", "its receiver is not running"],
-  ["pause", "its receiver is paused, and has a full queue"],
+  ["dead", "its receiver has been killed"],
+  ["full", "its receiver is down, and has a full queue"],
   ["by hand", "you dropped it"],
   ["loss", "the network is dropping messages"],
   ["service-loss", "the network is dropping messages"],
