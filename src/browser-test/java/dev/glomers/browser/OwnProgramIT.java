@@ -138,6 +138,25 @@ class OwnProgramIT {
     assertRunsOwn("Yours: my-unique-ids");
   }
 
+  @Test
+  void savedFailureOfABeanOpensOnlyInItsProject() throws Exception {
+    assertThat(startGlomers("init", "quarkus").waitFor()).isZero();
+    Path failure = project.resolve("failure.json");
+    startGlomers("simulate", "1", "--save=" + failure).waitFor();
+
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    tab.page.setInputFiles("#saved", failure);
+    tab.assertShows("#failure", "your challenge my-echo has saved this failure");
+
+    open(startGlomers("watch", "1", "--concurrency=3", "--do=3 kill n0", "--at=5"));
+    tab.assertShows(".node[name=n0] .queue", "waiting");
+    tab.page.click("#home");
+    awaitNewRun(() -> tab.page.setInputFiles("#saved", failure));
+    assertRunsOwn("Yours: my-echo");
+    clickForNewRun("#solutions :text('Textbook')");
+    assertRunsOurs("Textbook");
+  }
+
   private void useEveryControl(String own, List<String> ourTabs) {
     useControlsThatKeepTheProgram(own);
     assertThat(tab.page.locator("#solutions [aria-current=false]"))

@@ -542,6 +542,58 @@ class PageIT {
     tab.assertShows("#tables", "You kill n0", "You partition n1 from n2", "You send n1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "part=3c-broadcast&v=5&do=6 kill n1&do=9 start n1",
+        "part=lin-kv&time-limit=4&nemesis=kill&nemesis-interval=1",
+        "part=3c&time-limit=2&latency=20&latency-dist=exponential"
+      })
+  @Tag("long")
+  void unchangedSettingsOfAnOldLinkGiveTheSameRun(String address) {
+    tab.open(address + "&at=1");
+    String describeRun = "JSON.stringify([view.run.setting.options, view.run.events])";
+    Object run = tab.page.evaluate(describeRun);
+
+    tab.page.click("#change");
+    tab.page.click("#apply");
+
+    tab.page.waitForFunction("view.address.get('v') > 5 && view.run.isWhole && !requests.length");
+    assertThat(run.equals(tab.page.evaluate(describeRun))).as("the run is the same").isTrue();
+  }
+
+  @Test
+  @Tag("long")
+  void linkWithLatenciesThatOnlyTheJdkDrawsNamesTheCommandForItsRun() {
+    tab.open("part=3c&time-limit=2&latency=20&latency-dist=exponential");
+    tab.assertShows(".notice", "other latencies", "glomers watch '#part=3c&time-limit=2");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "format":6,"bean":"my-echo" | your challenge my-echo has saved this failure
+          "format":99                 | format 99 needs a later version of glomers
+          """)
+  @Tag("long")
+  void savedFailureThatAReplayRefusesIsRefusedInTheSameWords(String fields, String refusal)
+      throws IOException {
+    Path failure =
+        Files.writeString(
+            directory.resolve("failure.json"),
+            "{\"part\":\"1-echo\",\"seed\":1,\"options\":{}," + fields + "}");
+    assertThat(startGlomers("simulate", "--replay", failure.toString()).getInputStream())
+        .asString(UTF_8)
+        .containsIgnoringWhitespaces(refusal);
+
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    tab.page.setInputFiles("#saved", failure);
+    tab.assertShows("#failure", refusal);
+    assertThat(tab.page.locator("#run")).isHidden();
+  }
+
   @Test
   @Tag("long")
   void savedFailureOpensAtTheMomentWhenItsValueIsLost() throws IOException {

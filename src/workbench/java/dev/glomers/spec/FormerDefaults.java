@@ -3,6 +3,7 @@ package dev.glomers.spec;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.support.error.UserError;
 import java.util.Map;
 import java.util.Set;
 
@@ -10,7 +11,7 @@ import java.util.Set;
  * Migrates the test of a saved failure or an address from before {@link #CURRENT_FORMAT}. Such a
  * test records only the settings that the user had made. Before format 6, all outages were simple.
  * Before format 5, the default durability was {@code memory}, and every unknown outcome opened a
- * new client.
+ * new client. Before format 2, exponential latencies came from the JDK's generator.
  */
 public final class FormerDefaults {
   /**
@@ -33,9 +34,15 @@ public final class FormerDefaults {
    *
    * @param part the test's part, without the test's properties
    * @param runsBeans false if the nodes run a module, which reads no properties
+   * @throws UserError if the format is newer than {@link #CURRENT_FORMAT}
    */
   public static TestSpec restore(TestSpec stored, long format, Part part, boolean runsBeans) {
+    UserError.throwUnless(
+        format <= CURRENT_FORMAT, "format " + format + " needs a later version of glomers");
     TestSpec.Builder restored = stored.but();
+    if (format < 2 && "exponential".equals(stored.options().get(TestOption.LATENCY_DIST))) {
+      restored.option(TestOption.LATENCY_DIST, "jdk-exponential");
+    }
     if (format < 6 && mayHaveOutages(stored, part)) {
       restored.option(TestOption.SIMPLE_OUTAGES, "true");
     }

@@ -14,7 +14,6 @@ import dev.glomers.history.Anomaly;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
-import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.support.text.TextFiles;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,16 +57,6 @@ public record SavedFailure(
         @Nullable SavedModule module,
     @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
         @Nullable String bean) {
-  /** Migrates a file of format 1, which used other names for the latency distributions. */
-  public SavedFailure {
-    if (format < 2) {
-      options = new LinkedHashMap<>(options);
-      options.computeIfPresent(
-          "--latency-dist", (name, kind) -> LatencyDistribution.nameFromVersion1(kind));
-      format = 2;
-    }
-  }
-
   /**
    * Describes the shrunk run of a test.
    *
@@ -181,11 +169,8 @@ public record SavedFailure(
     }
     if (bean != null
         && replacement == null
-        && !CommandLineProperties.get().containsKey(Solution.PROPERTY)
-        && WhoseNodes.isOurs(parts.get(0).with(properties).challenge())) {
-      throw new UserError(
-          "--replay: your challenge %s has saved this failure, so replay it in that challenge's project"
-              .formatted(bean));
+        && !CommandLineProperties.get().containsKey(Solution.PROPERTY)) {
+      WhoseNodes.requireOwnChallenge(parts.get(0).with(properties), bean);
     }
     return FormerDefaults.restore(spec, format, parts.get(0), spec.program() == null);
   }

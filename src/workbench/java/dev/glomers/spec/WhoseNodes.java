@@ -2,6 +2,7 @@ package dev.glomers.spec;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Shipped;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,18 @@ public final class WhoseNodes {
     return solution.equals(Solution.TUNED) || solution.equals(Solution.TEXTBOOK)
         ? "Glomers' own %s solution".formatted(solution.name())
         : "Glomers' own solution " + solution.name();
+  }
+
+  /**
+   * Refuses to replay the failure of a user's bean with one of our solutions.
+   *
+   * @param part the failure's part, with the saved properties
+   */
+  public static void requireOwnChallenge(Part part, String bean) {
+    UserError.throwUnless(
+        !isOurs(part.challenge()),
+        "--replay: your challenge %s has saved this failure, so replay it in that challenge's project"
+            .formatted(bean));
   }
 
   /** Returns whether Glomers ships a challenge of this name. */

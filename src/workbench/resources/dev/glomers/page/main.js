@@ -50,7 +50,7 @@ async function load(address, complaint, from = 0, at = address.get("at")) {
     if (event[0] !== "setting") return run.take(event);
     if (!run && !requests.includes(mine)) return mine.abort();
     const hash = event[2].module_hash?.slice(0, 12);
-    if (hash && hash !== address.get("module")) {
+    if (hash && !address.get("module")?.startsWith(hash)) {
       address.set("module", hash);
       view.notice = "Your node has changed. This run is of the new build.";
       // The events before `from` are of the earlier build.
@@ -83,6 +83,9 @@ async function load(address, complaint, from = 0, at = address.get("at")) {
 
 function show(run, address, at) {
   Object.entries(run.setting.properties).forEach(([name, value]) => address.set(name, value));
+  if (given.source === "simulator" && run.setting.options["--latency-dist"] === "jdk-exponential") {
+    view.notice = `An older version drew other latencies for this link. For its very run: glomers watch '#${textOf(address)}'`;
+  }
   const goal = at ?? (given.source === "recording" ? "failure" : "begin");
   run.address = address;
   run.discarded = view.run?.address.getAll("do").filter(each => !address.has("do", each))
@@ -127,12 +130,6 @@ function openAddress() {
   loading.abort();
   requests = [];
   Object.assign(view, { hash: location.hash, run: null, playing: false, chosen: [], notice: "", span: 2 * SECOND });
-  const kind = address.get("latency-dist");
-  if (given.source === "simulator" && (kind === "jdk-exponential" || (kind === "exponential" && !(address.get("v") > 1)))) {
-    view.notice = `An older version drew other latencies for this link. For its very run: glomers watch '#${textOf(address)}'`;
-    address.set("latency-dist", "exponential");
-    address.set("v", Math.max(2, address.get("v")));
-  }
   write(ui.failure, "");
   ui.run.hidden = true;
   ui.start.hidden = !isSimulated || address.has("part");
@@ -296,7 +293,7 @@ const CLICKS = {
   json: () => changed(view.showsJson = !view.showsJson),
   toDiagram: () => switchView(true), toAnimation: () => switchView(false),
   verdict: () => ui.results.scrollIntoView(),
-  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: 6 }), programOf(view.run)), ui.refusal),
+  official: () => load(withProgram(new URLSearchParams({ part: view.run.setting.part, v: given.format }), programOf(view.run)), ui.refusal),
   links: event => choose(pointedAt(cluster.lines, event)?.link ?? []),
 };
 const KEYS = {

@@ -2,8 +2,9 @@
 
 import { Guides, isSameRun } from "./modules/guides.js";
 import { isSameProgram, labelOf, preferenceFor, Programs, withProgram } from "./modules/programs.js";
+import { addressOfSavedFailure } from "./modules/saved-failure.js";
 
-const guides = new Guides(given.guides, given.parts ?? []);
+const guides = new Guides(given.guides, given.parts ?? [], given.format);
 const programs = new Programs(given);
 
 const textOf = address => String(address).replaceAll("+", "%20");
@@ -33,16 +34,10 @@ function drawStart(address) {
   fill(ui.parts, [preference], () => guides.parts.map(part => partCard(part, preference)));
 }
 
-/** The file may have been saved on Windows, have remarks below, and a seed beyond JavaScript's numbers. */
 async function openFailure(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const text = new TextDecoder({ 255: "utf-16le", 254: "utf-16be" }[bytes[0]] ?? "utf-8").decode(bytes);
-  const saved = [...text.slice(0, 1e5).matchAll(/}/g)].map(end => parsed(text.slice(0, end.index + 1))).find(each => each.part && each.options);
-  if (!saved) return write(ui.failure, file.name + " is no saved failure: glomers simulate --save writes one.");
-  const options = Object.entries(saved.options).map(([name, value]) => [name.slice(2), value || "true"]);
-  const properties = Object.entries(saved.properties ?? {}).map(([name, value]) => [name === "glomers.solution" ? "solution" : name, value]);
-  location.hash = textOf(new URLSearchParams([["part", saved.part], ["v", saved.format ?? 1], ["seed", text.match(/"seed"\s*:\s*(-?\d+)/)?.[1]],
-    ...options, ...properties, ...saved.module ? [["module", String(saved.module.sha256).slice(0, 12)]] : [], ["at", "failure"]]));
+  const address = addressOfSavedFailure(new Uint8Array(await file.arrayBuffer()));
+  if (address) location.hash = textOf(address);
+  else write(ui.failure, file.name + " is no saved failure: glomers simulate --save writes one.");
 }
 
 const USUAL = ["seed", "node-count", "rate", "time-limit", "latency", "latency-dist", "concurrency", "nemesis-interval"];
@@ -74,15 +69,13 @@ const withFieldNames = (refusal, address) => refusal?.replace(/(?:--|glomers\.pa
   !address.has(setting) && (address.has(name) || name in ui.form.elements) ? HEADINGS.get(name) ?? name : setting);
 
 function addressOfSettings() {
-  const next = new URLSearchParams([...view.address].filter(([name]) => !/^(at|follow|do|glomers\..*)$/.test(name)));
+  const current = new Map([...view.address, ...new URLSearchParams(view.run.setting.address)]);
+  const next = new URLSearchParams([...current].filter(([name]) => !/^(at|follow|do|glomers\..*)$/.test(name)));
   const lines = field => field.value.split("\n").map(line => line.trim()).filter(Boolean);
   for (const { name, value } of [...ui.form.elements].filter(each => "was" in each && each.value !== each.was)) {
     if (value.trim()) next.set(name, value.trim());
     else next.delete(name);
   }
-  next.set("v", 6);
-  // An address may select its solution with a property, but the dialog does not list that property.
-  if (view.run.setting.solution !== "tuned") next.set("solution", view.run.setting.solution);
   next.set("nemesis", [...ui.faults.querySelectorAll(":checked")].map(each => each.value).join() || "none");
   lines(ui.form.properties).map(line => line.split(/\s*=\s*(.*)/)).forEach(([name, value = ""]) => next.set(name, value));
   lines(ui.form.done).forEach(act => next.append("do", act));

@@ -48,12 +48,13 @@ public final class RandomPatches {
     return draw % bound;
   }
 
-  /** Refuses the distribution "jdk-exponential", which needs tables that only the JDK has. */
-  // Only TeaVM calls a patch, so a @DoNotCall annotation would protect no caller.
-  @SuppressWarnings("DoNotCallSuggester")
+  /**
+   * Draws the distribution "jdk-exponential" as "exponential" is drawn, because the JDK's numbers
+   * need tables that only the JDK has. This patch alone gives another run than the JVM, and the
+   * visualizer says so.
+   */
   @Patch(value = RandomGenerator.class, adds = true)
   public static double nextExponential(RandomGenerator self) {
-    throw new UnsupportedOperationException(
-        "the browser build lacks the JDK's exponential distribution; use glomers watch");
+    return -Math.log(1 - self.nextDouble());
   }
 }

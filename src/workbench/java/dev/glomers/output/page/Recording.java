@@ -38,7 +38,8 @@ public final class Recording {
   public Recording(Part part, OfficialTest test, long seed, String replayCommand) {
     this.part = part;
     title = RunSummary.titleOf(part, seed);
-    visualizerTrace.sendSetting(part, test, seed, replayCommand, /* module= */ null);
+    visualizerTrace.sendSetting(
+        part, test, seed, replayCommand, /* address= */ "", /* module= */ null);
   }
 
   /**

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.guest.UserEnvironment;
 import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.spec.FormerDefaults;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.InvalidSettingException;
@@ -29,6 +28,8 @@ import java.util.stream.Collectors;
  *   <li>{@code module}, the beginning of the hash of the user's WebAssembly module, if the nodes
  *       run one, and {@code variation}, which selects their timing. An address never names a file,
  *       so a link cannot make the server run a program;
+ *   <li>{@code bean}, if the address stands for a saved failure of the user's bean: that bean's
+ *       name;
  *   <li>{@code pass-env}, the names of the environment variables that the module gets;
  *   <li>{@code v}, the version of the address format;
  *   <li>any test option, such as {@code rate}, and any property, such as {@code
@@ -50,6 +51,7 @@ public final class RunAddress {
   private static final String SEED = "seed";
   private static final String SOLUTION = "solution";
   private static final String MODULE = "module";
+  private static final String BEAN = "bean";
   private static final String VARIATION = "variation";
   private static final String INTERVENTION = "do";
   private static final String START_TIME = "at";
@@ -63,6 +65,7 @@ public final class RunAddress {
           SEED,
           SOLUTION,
           MODULE,
+          BEAN,
           VARIATION,
           INTERVENTION,
           START_TIME,
@@ -130,7 +133,6 @@ public final class RunAddress {
   public TestSpec toSpec(Predicate<String> isDeclaredProperty) {
     TestSpec.Builder spec =
         TestSpec.of(part()).seed(getLong(SEED, 1)).interventions(values(INTERVENTION));
-    boolean isVersion1 = version() < 2;
     for (String name : names()) {
       if (RESERVED.contains(name)) {
         continue;
@@ -139,10 +141,6 @@ public final class RunAddress {
       boolean isOurs = name.startsWith("glomers.") || name.equals(UserEnvironment.PASSED_PROPERTY);
       if (!isOption && (isOurs || isDeclaredProperty.test(name))) {
         spec.properties(Map.of(name, get(name)));
-      } else if (isVersion1 && name.equals(TestOption.LATENCY_DIST.name())) {
-        // In version 1, "exponential" names a different random generator. Selecting that generator
-        // makes an old link reproduce the same run.
-        spec.option(TestOption.LATENCY_DIST, LatencyDistribution.nameFromVersion1(get(name)));
       } else {
         spec.option(TestOption.named(name), get(name));
       }
@@ -161,6 +159,11 @@ public final class RunAddress {
   /** Returns the version of the address format. An address without {@code v} has version 1. */
   long version() {
     return getLong(VERSION, 1);
+  }
+
+  /** Returns the name of the user's bean that has saved this run as a failure, or "". */
+  String bean() {
+    return get(BEAN);
   }
 
   /** Returns whether the nodes run the user's module. */

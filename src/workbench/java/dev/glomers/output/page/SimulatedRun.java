@@ -54,6 +54,9 @@ public record SimulatedRun(
     TestSpec stored = address.toSpec(unchanged::declares);
     TestSpec spec = FormerDefaults.restore(stored, address.version(), unchanged, module == null);
     Part part = unchanged.with(spec.properties());
+    if (module == null && !address.bean().isEmpty()) {
+      WhoseNodes.requireOwnChallenge(part, address.bean());
+    }
     if (part.lacksSelectedSolution()) {
       throw new InvalidSettingException("--solution: " + part.name() + " has no textbook solution");
     }
@@ -112,7 +115,7 @@ public record SimulatedRun(
    */
   public Optional<Run> streamTo(EventSink sink) {
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
-    trace.sendSetting(part, simulation.test(), seed(), "", module);
+    trace.sendSetting(part, simulation.test(), seed(), "", RunAddress.of(spec).toString(), module);
     Run run = simulation.run(seed(), trace);
     RunSummary summary = summarize(run);
     if (!summary.passed()) {

@@ -9,6 +9,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.NodeKind;
+import dev.glomers.spec.FormerDefaults;
 import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.installation.BuildVersion;
 import dev.glomers.support.text.TextResources;
@@ -133,6 +134,7 @@ public final class VisualizerHtml {
       String title, String policyAddition, Map<String, Object> sourceData) {
     Map<String, Object> scriptData = new TreeMap<>(sourceData);
     scriptData.put("version", BuildVersion.text());
+    scriptData.put("format", FormerDefaults.CURRENT_FORMAT);
     scriptData.put("guides", Json.ofTrustedText(readResource("guides.json")));
     scriptData.put("faults", Fault.idsFor(NodeKind.JAVA));
     scriptData.put(

@@ -127,9 +127,17 @@ final class VisualizerTrace implements Trace {
    * Sends the first event of the stream, which describes the part, the test and the seed.
    *
    * @param replayCommand the command line that repeats the run, or "" if the run's address suffices
+   * @param address the address of a simulated run's test in the current format, or "". The
+   *     visualizer's settings start from this address, because an older address implies options
+   *     that it does not name.
    */
   void sendSetting(
-      Part part, OfficialTest test, long seed, String replayCommand, @Nullable ModuleView module) {
+      Part part,
+      OfficialTest test,
+      long seed,
+      String replayCommand,
+      String address,
+      @Nullable ModuleView module) {
     pictures.setWorkload(Workloads.of(test));
     Map<String, Object> setting = new LinkedHashMap<>();
     setting.put("part", part.name());
@@ -142,6 +150,7 @@ final class VisualizerTrace implements Trace {
     properties.remove(Solution.PROPERTY);
     setting.put("properties", properties);
     setting.put("again", replayCommand);
+    setting.put("address", address);
     if (module != null) {
       properties.putAll(module.properties());
       setting.put("module", module.name());

@@ -12,7 +12,7 @@ public interface LatencyDistribution {
    * Returns the named distribution. As in Maelstrom, its latencies are whole milliseconds.
    *
    * @param name {@code constant}, {@code uniform} (from 0 to twice the mean), {@code exponential},
-   *     or a result of {@link #nameFromVersion1}
+   *     or {@code jdk-exponential}, with which the oldest saved failures and addresses replay
    * @throws IllegalArgumentException if the name is unknown
    */
   static LatencyDistribution of(String name, long meanMillis) {
@@ -29,15 +29,6 @@ public interface LatencyDistribution {
           throw new InvalidSettingException(
               "glomers.part.latency-dist: " + name + " is not constant, uniform or exponential");
     };
-  }
-
-  /**
-   * Translates a distribution name from version 1 of the formats for saved failures and run URLs,
-   * so that those runs still replay exactly. In version 1, {@code exponential} used the JDK's
-   * generator, which is not available when the simulator runs in a browser.
-   */
-  static String nameFromVersion1(String name) {
-    return name.equals("exponential") ? "jdk-exponential" : name;
   }
 
   private static long toNanos(long millis) {

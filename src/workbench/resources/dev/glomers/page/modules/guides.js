@@ -39,8 +39,10 @@ export class Guides {
   /**
    * @param {GuidesFile} file
    * @param {string[]} parts the names of all parts, including those that a user has added
+   * @param {number} format the current version of the format of addresses
    */
-  constructor(file, parts) {
+  constructor(file, parts, format) {
+    this.format = String(format);
     this.guideByPart = new Map(file.parts.map(guide => [guide.part, guide]));
     this.summaryByChallenge = new Map(Object.entries(file.challenges));
     const guidedParts = [...this.guideByPart.keys()].filter(part => parts.includes(part));
@@ -79,7 +81,7 @@ export class Guides {
    * @param {Suggestion} [suggestion]
    */
   addressOf(part, program, suggestion) {
-    const address = withProgram(new URLSearchParams({ part, v: "6" }), program);
+    const address = withProgram(new URLSearchParams({ part, v: this.format }), program);
     if (program.isOwn) {
       return address;
     }

@@ -28,7 +28,7 @@ const TEXTBOOK = { name: "textbook" };
 const LABELS = new Map([["textbook", "Textbook"], ["tuned", "Tuned"]]);
 
 /** The parameters that select a program, or that would keep the tuning of a textbook step. */
-const SELECTORS = /^(solution|module|variation|glomers\.(solution|challenge|textbook\..+))$/;
+const SELECTORS = /^(solution|bean|module|variation|glomers\.(solution|challenge|textbook\..+))$/;
 
 /** The programs that this visualizer can run. */
 export class Programs {
