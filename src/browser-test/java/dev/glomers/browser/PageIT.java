@@ -11,7 +11,13 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.browser.BrowserExtension.In;
+import dev.glomers.output.files.OutputWriter;
+import dev.glomers.output.page.Recording;
 import dev.glomers.part.FixedTuning;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.spec.TestCases;
+import dev.glomers.sweep.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -624,6 +630,24 @@ class PageIT {
         "n0 is killed",
         "broadcast_ok",
         "--seed 17");
+  }
+
+  @Test
+  @Tag("long")
+  void reportOfATestWithoutAVerdictBeginsWithTheReason() throws IOException {
+    Sweep sweep = new Sweep(TestCases.official("1-echo"));
+    Recording recording = OutputWriter.newRecording(sweep.testCase(), 1);
+    Run run =
+        Simulation.of(sweep.testCase().test(), unused -> (cluster, handlers) -> {})
+            .run(1, recording.trace());
+    sweep.endWithoutVerdict("this machine is busy");
+    String report = OutputWriter.finish(recording, sweep, run).toHtmlReport();
+
+    tab.open(Files.writeString(directory.resolve("report.html"), report).toUri().toString());
+
+    tab.assertShows("#sequence svg");
+    tab.assertShows("#banner p:first-child", "This run has no verdict: this machine is busy.");
+    tab.assertShows("#summary > p:first-of-type", "this machine is busy");
   }
 
   @Test

@@ -47,7 +47,8 @@ public final class Sweep {
 
   private long inconclusiveCount;
 
-  private boolean hasRunWithoutVerdict;
+  /** The reason why a run has ended without a verdict, if one has. */
+  private Optional<String> excuse = Optional.empty();
 
   /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
   private long failedCount;
@@ -183,15 +184,20 @@ public final class Sweep {
   }
 
   /** Notes that a further run has ended without a verdict, and so has not been added. */
-  public void endWithoutVerdict() {
-    hasRunWithoutVerdict = true;
+  public void endWithoutVerdict(String reason) {
+    excuse = Optional.of(reason);
+  }
+
+  /** Returns the reason that was passed to {@link #endWithoutVerdict}, if any. */
+  public Optional<String> excuse() {
+    return excuse;
   }
 
   /** Returns the verdict on the runs so far. */
   public Verdict verdict() {
     if (hasCertainFailure) {
       return Verdict.FAILED;
-    } else if (hasRunWithoutVerdict || failedCount > 0) {
+    } else if (excuse.isPresent() || failedCount > 0) {
       return Verdict.NO_VERDICT;
     }
     return inconclusiveCount > 0 ? Verdict.INCONCLUSIVE : Verdict.PASSED;

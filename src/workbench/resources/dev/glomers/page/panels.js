@@ -143,16 +143,18 @@ function drawFailure(run) {
   fill(ui.sequence, [failure, ui.sequence.clientWidth], () => [chooseDiagram(failure, ui.sequence.clientWidth)]);
 }
 
+const describeExcuse = result => result?.excuse && `This run has no verdict: ${result.excuse}.`;
+
 function bannerRows(run) {
   const { part } = run.setting, program = programOf(run), [failure] = run.failures;
   const { task, summary, suggestion } = isSimulated ? guides.describe(part, program) : { task: guides.describe(part, program).task };
-  const isSuggested = isSuggestedRun(run);
+  const isSuggested = isSuggestedRun(run), excuse = describeExcuse(run.result);
   return [
-    ["Note", view.notice], ["Note", run.discarded.length > 0 && `Discarded from this run: ${some(run.discarded)}.`],
+    ["Note", excuse], ["Note", view.notice], ["Note", run.discarded.length > 0 && `Discarded from this run: ${some(run.discarded)}.`],
     ["Task", task], ["Solution", summary],
     ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
     ["Try", suggestion && !isSuggested && !failure && suggestionLink(part, program, suggestion)],
-    ["Failure", failure && make("b.bad", failure.sentence)],
+    ["Failure", failure && make(excuse ? "span" : "b.bad", failure.sentence)],
   ].filter(([, content]) => content).map(([label, content]) => make(label === "Note" ? "p.notice" : "p", make("b.label", label), " ", make("span", content)));
 }
 

@@ -19,6 +19,7 @@ function summaryOf({ result, ids, end }) {
     make("div.card", make("small", name), make("b", value), make("small", [limit && "limit " + limit, goal && "goal " + goal, remark].filter(Boolean).join(", "))));
   return [
     make("h2", "The whole run"),
+    result.excuse && make("p.info", describeExcuse(result)),
     make("p", `${plural(result.operations, "operation")} in ${Math.round(end / SECOND)} s on ${plural(ids.length, "node")}. `, result.sentences.join(" ")),
     anomalies.slice(0, 5),
     anomalies.length > 5 && make("details", make("summary", `${anomalies.length - 5} more`), anomalies.slice(5)),

@@ -116,7 +116,7 @@ class RecordingTest {
   void reportOfASweepWithoutAVerdictClaimsNone() {
     Sweep sweep = new Sweep(TestCases.official("3c-broadcast"));
     Run run = Simulation.of(PART, Tests.of("broadcast", 1, 0, 1, 1)).run(1, recording.trace());
-    sweep.endWithoutVerdict();
+    sweep.endWithoutVerdict("this machine is busy");
 
     assertThat(OutputWriter.finish(recording, sweep, run).toHtmlReport())
         .contains(": no verdict</title>");

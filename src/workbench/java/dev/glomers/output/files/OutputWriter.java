@@ -14,7 +14,6 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.TestCase;
 import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Sweep;
-import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -75,9 +74,7 @@ public final class OutputWriter {
   /** Completes the recording of a run with the verdict and the command that the terminal shows. */
   public static Recording finish(Recording recording, Sweep sweep, Run run) {
     recording.setReplayCommand(sweep.testCase().replayCommand(run.seed()));
-    if (sweep.verdict() == Verdict.NO_VERDICT) {
-      recording.withholdVerdict();
-    }
+    sweep.excuse().ifPresent(recording::withholdVerdict);
     TestCase testCase = sweep.testCase();
     Figures goal = testCase.spec().program() == null ? testCase.part().goal() : Figures.NONE;
     return recording.finish(run, sweep.isOfficial(), goal);

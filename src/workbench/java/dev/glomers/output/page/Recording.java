@@ -27,7 +27,7 @@ public final class Recording {
   private final Transcript transcript = new Transcript();
   private final Part part;
   private String title;
-  private boolean hasVerdict = true;
+  private Optional<String> excuse = Optional.empty();
   private Optional<SequenceDiagram> diagram = Optional.empty();
 
   /**
@@ -60,9 +60,9 @@ public final class Recording {
     sink.send(Json.of(List.of("again", 0, command)).toString());
   }
 
-  /** Makes {@link #finish} say that the run has no verdict. */
-  public void withholdVerdict() {
-    hasVerdict = false;
+  /** Makes {@link #finish} say that the run has no verdict, and why. */
+  public void withholdVerdict(String reason) {
+    excuse = Optional.of(reason);
   }
 
   /**
@@ -73,7 +73,7 @@ public final class Recording {
    * @param goal the performance goals of the nodes
    */
   public Recording finish(Run run, boolean official, Figures goal) {
-    RunSummary summary = new RunSummary(part, official, goal, hasVerdict, run);
+    RunSummary summary = new RunSummary(part, official, goal, excuse, run);
     title += ": " + summary.verdict();
     summary.drawFailure(transcript).ifPresent(own -> explain(own, /* isOfAnotherRun= */ false));
     visualizerTrace.sendResult(summary);

@@ -24,16 +24,16 @@ import java.util.Optional;
  * @param official whether the run was the official test, so that the part's performance limits
  *     apply
  * @param goal the performance goals of the nodes; the user's own program has none
- * @param hasVerdict false if the command does not judge the run, as on a busy machine
+ * @param excuse the reason why the command does not judge the run, such as a busy machine
  */
-record RunSummary(Part part, boolean official, Figures goal, boolean hasVerdict, Run run) {
+record RunSummary(Part part, boolean official, Figures goal, Optional<String> excuse, Run run) {
   /** Returns whether the run has no anomaly and stays below the limits that apply to it. */
   boolean passed() {
     return run.valid() && run.measured().overLimit(applicableLimits()).isEmpty();
   }
 
   String verdict() {
-    if (!hasVerdict || run.doubt().isPresent()) {
+    if (reasonForNoVerdict().isPresent()) {
       return "no verdict";
     }
     if (!run.valid()) {
@@ -43,6 +43,10 @@ record RunSummary(Part part, boolean official, Figures goal, boolean hasVerdict,
       return "over the limit";
     }
     return run.inconclusive() ? "inconclusive" : "valid";
+  }
+
+  private Optional<String> reasonForNoVerdict() {
+    return excuse.or(() -> run.doubt().map("the simulator may be the cause, because "::concat));
   }
 
   /**
@@ -66,6 +70,7 @@ record RunSummary(Part part, boolean official, Figures goal, boolean hasVerdict,
   Map<String, Object> toJsonFields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
+    reasonForNoVerdict().ifPresent(reason -> fields.put("excuse", reason));
     fields.put("official", official);
     fields.put("sentences", remarks());
     fields.put("anomalies", run.anomalies().stream().map(Anomaly::toStored).toList());

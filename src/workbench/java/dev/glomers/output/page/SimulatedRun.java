@@ -11,6 +11,7 @@ import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.spec.FormerDefaults;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.error.InvalidSettingException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -133,6 +134,6 @@ public record SimulatedRun(
 
   private RunSummary summarize(Run run) {
     Figures goal = module == null ? part.goal() : Figures.NONE;
-    return new RunSummary(part, official(), goal, /* hasVerdict= */ true, run);
+    return new RunSummary(part, official(), goal, /* excuse= */ Optional.empty(), run);
   }
 }

@@ -253,7 +253,7 @@ public final class ProcessSession {
   private static void withholdVerdictIfMachineWasBusy(Sweep sweep, Run run) {
     Optional<String> excuse = BusyMachine.blame(run, sweep.limits());
     if (excuse.isPresent()) {
-      sweep.endWithoutVerdict();
+      sweep.endWithoutVerdict(excuse.get());
       Notice.print("%s has no verdict: %s".formatted(sweep.testCase().name(), excuse.get()));
     }
   }
