@@ -209,6 +209,19 @@ class PageIT {
     tab.assertShows("#happenings", "You drop the next message from n0 to n1.");
   }
 
+  @Test
+  @Tag("long")
+  void tabReachesTheTimeOfAnEventAndEnterGoesThere() {
+    tab.open("part=3c" + NO_FAULTS + "&do=3 kill n1&at=4");
+    Locator times = tab.page.locator("#happenings .when");
+    times.first().focus();
+
+    tab.press("Tab", "Enter");
+
+    tab.assertShows("#moment", "You kill n1.");
+    assertThat(tab.page.locator("#happenings li:has-text('You kill n1') .when")).isFocused();
+  }
+
   @ParameterizedTest
   @CsvSource({"kill, Start, start", "pause, Resume, resume", "cut, Heal, mend"})
   @Tag("long")

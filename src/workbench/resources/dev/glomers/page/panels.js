@@ -59,8 +59,11 @@ function facts(run, id) {
 }
 
 /** A line of a list, whose time leads to its moment. */
-const row = (step, ...words) => make("li", make("button.when", seconds(step.time), { tabIndex: -1, onclick: () => goTo(step) }),
+const row = (step, ...words) => make("li", make("button.when", seconds(step.time), { onclick: () => goTo(step) }),
   make(step.bad ? "span.bad" : "span", words.length ? words : step.tell()));
+
+/** A row that stays in its list is the same element, and so keeps the focus. */
+const keptRow = step => step.row ??= row(step);
 
 function drawFollowed(run) {
   const { followed } = view;
@@ -96,10 +99,10 @@ function drawLists(run) {
     fill(ui.operations, rows, () => rows);
   }
   const finds = run.finds.filter(find => find.time <= view.now);
-  fill(ui.anomalies, finds, () => finds.map(find => row(find)));
+  fill(ui.anomalies, finds, () => finds.map(keptRow));
   ui.detected.hidden = !finds.length;
   const notes = [...recent(run.notes, 20), ...recent(run.logs, 3)].sort((a, b) => b.at - a.at);
-  fill(ui.happenings, notes, () => notes.map(step => row(step)));
+  fill(ui.happenings, notes, () => notes.map(keptRow));
   const step = latest(run.steps);
   const stopped = !view.playing && step;
   fill(ui.moment, [stopped], () => stopped ? [make("small", seconds(step.time)), " ", step.tell()]
