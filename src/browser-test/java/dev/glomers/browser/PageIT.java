@@ -665,6 +665,45 @@ class PageIT {
 
   @Test
   @Tag("long")
+  void logOfAFailureNamesItsNodeOnce() throws Exception {
+    Path node =
+        Files.writeString(
+            directory.resolve("node"),
+            """
+            #!/bin/sh
+            echo 'n0: a line with my name' >&2
+            echo 'a line without it' >&2
+            while read -r request; do
+              client=$(echo "$request" | sed 's/.*"src":"\\([^"]*\\)".*/\\1/')
+              id=$(echo "$request" | sed 's/.*"msg_id":\\([0-9]*\\).*/\\1/')
+              case $request in
+                *'"init"'*) fields='"type":"init_ok"' ;;
+                *) fields='"type":"echo_ok","echo":"wrong"' ;;
+              esac
+              printf '{"src":"n0","dest":"%s","body":{%s,"in_reply_to":%s}}\\n' "$client" "$fields" "$id"
+            done
+            """);
+    assertThat(node.toFile().setExecutable(true)).isTrue();
+    Path report = directory.resolve("report.html");
+    startGlomers(
+            "test",
+            "1",
+            "--bin=" + node,
+            "--seed=1",
+            "--time-limit=1",
+            "--shrink=0s",
+            "--no-store",
+            "--report=" + report)
+        .waitFor();
+
+    tab.open(report.toUri().toString());
+
+    tab.assertShows("#sequence svg", "n0: a line with my name", "n0: a line without it");
+    assertThat(tab.page.locator("#sequence svg")).not().containsText("n0: n0:");
+  }
+
+  @Test
+  @Tag("long")
   void testOfRealProcessesIsShownWhileItRunsAndAfterItEnds() throws IOException {
     // With a gossip interval of one hour, nodes acknowledge values but never forward them.
     Path node =

@@ -4,6 +4,7 @@ import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.explanation.recording.Transcript.LogEntry;
+import dev.glomers.simulation.world.World;
 import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ final class LogQuote {
    */
   private static Optional<List<String>> findRecordedFrames(LogEntry line, Transcript transcript) {
     return transcript.errors().stream()
-        .filter(error -> line.text().equals(error.node() + ": " + error.text()))
+        .filter(error -> line.text().equals(World.labelLine(error.node(), error.text())))
         .map(LogEntry::frames)
         .filter(frames -> !frames.isEmpty())
         .reduce((earlier, later) -> later);

@@ -157,7 +157,7 @@ final class ProcessNode extends ProgramNode {
 
   private void log(String line) {
     if (program.echoStderr()) {
-      System.err.println(id() + ": " + line);
+      System.err.println(World.labelLine(id(), line));
     }
     stderrTail.add(line);
   }

@@ -31,7 +31,7 @@ final class StderrTail {
   }
 
   synchronized void add(String line) {
-    String text = nodeId + ": " + Quotes.abbreviate(line);
+    String text = World.labelLine(nodeId, Quotes.abbreviate(line));
     if (line.isBlank() || LibraryLog.repeatsMessage(text)) {
       return;
     }

@@ -195,7 +195,7 @@ final class WasmNode extends ProgramNode {
     String text = EscapeSequences.removeFrom(line.text());
     guest.stderrBuffer.add(text);
     guest.errors.accept(text).ifPresent(this::traceError);
-    world.trace().logged(nowNanos(), id(), id() + ": " + text);
+    world.trace().logged(nowNanos(), id(), World.labelLine(id(), text));
   }
 
   private void reportExit(int status) {

@@ -189,7 +189,14 @@ public final class World {
 
   /** Records a line that a node's challenge has logged or printed. */
   void logFromChallenge(String id, String line) {
-    record(challengeLogLines, id, id + ": " + line);
+    record(challengeLogLines, id, labelLine(id, line));
+  }
+
+  /**
+   * Returns a line of a node's log with the node's ID in front, unless the node has put it there.
+   */
+  public static String labelLine(String id, String line) {
+    return line.startsWith(id + ": ") ? line : id + ": " + line;
   }
 
   private void record(List<String> logLines, String id, String line) {
