@@ -8,6 +8,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,6 +70,14 @@ public final class ProjectClassLoader extends URLClassLoader {
     return classFile == null
         ? super.findClass(name)
         : defineClass(name, classFile, 0, classFile.length);
+  }
+
+  /** In a native executable, the inherited method stops at an embedded resource of this name. */
+  @Override
+  public Enumeration<URL> getResources(String name) throws IOException {
+    List<URL> resources = Collections.list(getParent().getResources(name));
+    resources.addAll(Collections.list(findResources(name)));
+    return Collections.enumeration(resources);
   }
 
   @Override
