@@ -437,4 +437,14 @@ class QuarkusProjectIT {
 
     assertThat(starter.project().pom()).hasContent(pom);
   }
+
+  /** A native executable has the XML parser's messages only if its build includes them. */
+  @Test
+  @Tag("long")
+  void upgradeNamesTheLineOfAMalformedPom() throws Exception {
+    starter.replaceIn("pom.xml", "</project>", "<dependencies></project>");
+    assertThat(run(2, "glomers init quarkus --upgrade"))
+        .containsPattern("pom.xml:\\d+: .*\"dependencies\"")
+        .doesNotContain("Exception");
+  }
 }
