@@ -16,7 +16,8 @@ public final class JvmSettings {
   /** Sets the locale, the logging and the handling of fatal errors. */
   public static void apply(StartMode mode) {
     if (mode.packaging() == Packaging.NATIVE) {
-      applyToNativeExecutable();
+      // Install the signal handlers. GraalVM skips that when its option parsing is disabled.
+      VMRuntime.initialize();
     }
     // Format numbers and reports identically in every locale.
     Locale.setDefault(Locale.ROOT);
@@ -40,16 +41,5 @@ public final class JvmSettings {
     if (mode.isPackaged()) {
       System.setProperty("user.dir", Installation.find().launchers().toString());
     }
-  }
-
-  /** Makes a native executable behave as the JVM does. */
-  private static void applyToNativeExecutable() {
-    // Install the signal handlers. GraalVM skips that when its option parsing is disabled.
-    VMRuntime.initialize();
-    // The logger has already captured stdout, which a node needs for its protocol messages.
-    System.setProperty("quarkus.log.console.stderr", "true");
-    // Silence the warning that the run-time profile, which names a part, differs from the build's.
-    String category = "io.quarkus.runtime.configuration.ConfigRecorder";
-    System.setProperty("quarkus.log.category.\"" + category + "\".level", "ERROR");
   }
 }

@@ -4,6 +4,7 @@ import dev.glomers.config.ConfigTemplate;
 import dev.glomers.config.Configuration;
 import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.config.source.ConfigFile;
+import dev.glomers.config.source.Ordinals;
 import dev.glomers.config.source.Tuning;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
@@ -11,16 +12,19 @@ import dev.glomers.part.PartSources;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
+import dev.glomers.support.installation.Packaging;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Spelling;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -92,6 +96,16 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /** Matches the start of a message about a value. The group names its property or variable. */
   private static final String REFUSED_VALUE =
       "(?:\\S+ cannot run: )?([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
+
+  /**
+   * Makes a native executable log as the JVM does. Its logger has already captured stdout, which a
+   * node needs for its messages. And it would warn that the part's profile is not the build's.
+   */
+  private static final Map<String, String> NATIVE_LOGGING =
+      Map.of(
+          "quarkus.log.console.stderr", "true",
+          "quarkus.log.category.\"io.quarkus.runtime.configuration.ConfigRecorder\".level",
+              "ERROR");
 
   /** The sources that the main method has selected, until Quarkus has read them. */
   private static final AtomicReference<@Nullable Supplier<List<ConfigSource>>> SELECTED =
@@ -219,6 +233,9 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   private static void addSelectedSources(SmallRyeConfigBuilder builder) {
     builder.getSources().replaceAll(Tuning::withoutRecordedCopy);
     ConfigTemplate.record(builder);
+    if (Packaging.isNative()) {
+      builder.withSources(new PropertiesConfigSource(NATIVE_LOGGING, "native", Ordinals.OVERRIDES));
+    }
     List<ConfigSource> sources = takeSelectedSources();
     if (sources.isEmpty()) {
       // A -D option may name a property of the project. Each part rejects unknown names later.

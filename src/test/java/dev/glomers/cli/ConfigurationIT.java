@@ -276,7 +276,9 @@ class ConfigurationIT extends LauncherFixture {
   void configShowsTheOverriddenTuningBelowTheValueInEffect() throws Exception {
     writeConfig("application.properties", "%prod.glomers.gossip.interval=9ms");
     assertThat(run(Map.of(), "", glomers("config", "3d")).out())
-        .contains("\n%prod.glomers.gossip.interval=9ms\n# instead of %3d-broadcast.");
+        .contains("\n%prod.glomers.gossip.interval=9ms\n# instead of %3d-broadcast.")
+        .as("the program's own settings of Quarkus are not the user's")
+        .doesNotContain("quarkus.");
   }
 
   @Test
