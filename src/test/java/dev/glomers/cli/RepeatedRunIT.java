@@ -152,7 +152,9 @@ class RepeatedRunIT {
       terminal.options.add("--parts=parts");
     }
     for (Source source : Source.values()) {
-      terminal.set(source, settings.remove(0));
+      // A native executable reads no options of the JVM.
+      boolean isMissing = source == Source.JVM_OPTION && Shell.isNative();
+      terminal.set(isMissing ? Source.OPTION : source, settings.remove(0));
     }
     return terminal;
   }

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the estimate of a run's memory: the largest test that it allows must finish. */
 @Tag("long")
+@DisabledIf(value = Shell.NATIVE, disabledReason = "no option limits its heap")
 class SizeLimitsIT extends LauncherFixture {
   private static final String HEAP_OPTION = "-Xmx100m";
 
