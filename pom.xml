@@ -303,7 +303,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
+              <target xmlns:if="ant:if">
                 <copy todir="target/quarkus-app/sources" preservelastmodified="true">
                   <fileset dir="target/sources"/>
                 </copy>
@@ -316,11 +316,18 @@
                 </zip>
                 <copy file="pom.xml" tofile="target/quarkus-app/library/glomers.pom"/>
                 <copy file="src/build/pom.xml" tofile="target/quarkus-app/library/glomers-parent.pom"/>
+                <!-- An executable cannot load a project's beans, so PlainJvm runs the library -->
+                <copy if:true="${quarkus.native.enabled}" todir="target/quarkus-app/library/dependencies" flatten="true">
+                  <restrict>
+                    <path refid="maven.runtime.classpath"/>
+                    <name name="*.jar"/>
+                  </restrict>
+                </copy>
                 <delete file="target/${project.build.finalName}.tar.gz"/>
                 <!-- Without the class archive, which fits only this JDK and this path -->
                 <tar destfile="target/${project.build.finalName}.tar.gz" compression="gzip" longfile="posix">
                   <tarfileset prefix="${project.build.finalName}" dir="target" filemode="755" includes="glomers nodes/* textbook/* quarkus-app/quarkus-run"/>
-                  <tarfileset prefix="${project.build.finalName}" dir="target" includes="glomers.html quarkus-app/quarkus-run.jar quarkus-app/launcher/** quarkus-app/library/*"/>
+                  <tarfileset prefix="${project.build.finalName}" dir="target" includes="glomers.html quarkus-app/quarkus-run.jar quarkus-app/launcher/** quarkus-app/library/**"/>
                   <!-- The manual, and the files to which it links -->
                   <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/README.md src/main/java/** src/workbench/java/** src/main/resources/application.properties docker/sweep.yaml"/>
                 </tar>

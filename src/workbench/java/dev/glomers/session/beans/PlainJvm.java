@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A JVM that runs Glomers from a project's dependencies, without starting Quarkus. It takes over a
- * command whose own process is unfit for a {@link QuickBuild}.
+ * A JVM that runs Glomers without starting Quarkus. It takes over a command whose own process is
+ * unfit for a {@link QuickBuild}. A project's build gives it the project's dependencies. The native
+ * command gives it the jars of its own installation, because the project's library may be older.
  */
 public final class PlainJvm {
   /** The system property that tells the main method to start no Quarkus. */
@@ -34,18 +35,18 @@ public final class PlainJvm {
   }
 
   /** Runs a command, and returns its exit status. */
-  static int run(BeanProject project, List<String> arguments) throws IOException {
+  static int run(BeanProject project, List<String> arguments, StartMode mode) throws IOException {
     Path java =
         findJava()
             .orElseThrow(
                 () ->
                     new UserError(
                         "a Quarkus project needs a JDK: put java on the PATH, or set JAVA_HOME"));
-    String classPath =
-        new Maven(project)
-            .resolveClassPath("runtime").stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+    Path library = Installation.find().home().resolve("quarkus-app/library");
+    List<Path> jars =
+        mode.hasProject()
+            ? new Maven(project).resolveClassPath("runtime")
+            : List.of(library.resolve("glomers.jar"), library.resolve("dependencies/*"));
     List<String> words =
         new ArrayList<>(
             List.of(
@@ -53,7 +54,7 @@ public final class PlainJvm {
                 "-D" + PROPERTY + "=true",
                 "-D" + Installation.HOME_PROPERTY + "=" + Installation.find().home(),
                 "-cp",
-                classPath,
+                jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
                 "dev.glomers.Main"));
     words.addAll(arguments);
     return ChildCommand.run(new ProcessBuilder(words));

@@ -44,7 +44,7 @@ public record ProjectCommands(BeanProject project, List<String> arguments, Start
   /** Runs a command that makes its own builds, because it may need a new one after each save. */
   public int runBuilding(Work<Integer> command) throws IOException {
     return PlainJvm.isNeeded(mode) && !hasCurrentClasses()
-        ? PlainJvm.run(project, arguments)
+        ? PlainJvm.run(project, arguments, mode)
         : command.run();
   }
 
@@ -53,7 +53,7 @@ public record ProjectCommands(BeanProject project, List<String> arguments, Start
     if (mode.hasProject()) {
       return runAsBuilt(command);
     } else if (PlainJvm.isNeeded(mode)) {
-      return PlainJvm.run(project, arguments);
+      return PlainJvm.run(project, arguments, mode);
     }
     try {
       return QuickBuild.runWith(project, command);
@@ -71,7 +71,7 @@ public record ProjectCommands(BeanProject project, List<String> arguments, Start
   private int runAsBuilt(Work<Integer> command) throws IOException {
     boolean isOwnProject = Installation.find().project().equals(project.root());
     boolean isStale = isOwnProject && !hasCurrentClasses() && !new FullBuild(project).isUpToDate();
-    return isStale ? PlainJvm.run(project, arguments) : command.run();
+    return isStale ? PlainJvm.run(project, arguments, mode) : command.run();
   }
 
   private int runInFullBuild() throws IOException {
