@@ -12,7 +12,7 @@ public final class DirectoryConverter implements Converter<String> {
   private static final long serialVersionUID = 1L;
 
   /** A leading sign is what Quarkus leaves of a default such as <code>${NAME:-data}</code>. */
-  private static final String SHELL_SYNTAX = "^[-+=?~]|[$\"'`\\\\\\p{Cntrl}]";
+  private static final String SHELL_SYNTAX = "^[-+=?~\"']|[$`\\\\\\p{Cntrl}]|[\"']$";
 
   @Override
   public String convert(String path) {

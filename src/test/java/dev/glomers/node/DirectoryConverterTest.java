@@ -14,7 +14,7 @@ class DirectoryConverterTest {
   private final DirectoryConverter converter = new DirectoryConverter();
 
   @ParameterizedTest
-  @ValueSource(strings = {"~", "$HOME", "$(pwd)", "`pwd`", "\"", "bob's", "-data", "a\\b", "a\nb"})
+  @ValueSource(strings = {"~", "$HOME", "$(pwd)", "`pwd`", "\"", "a'", "-data", "a\\b", "a\nb"})
   void nameInShellSyntaxIsRefusedUnlessTheDirectoryExists(String name, @TempDir Path directory)
       throws IOException {
     String path = directory.resolve(name).resolve("journals").toString();
@@ -25,7 +25,7 @@ class DirectoryConverterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"journals", "../my data/run-1", "/missing/v1.0~beta/café (2)"})
+  @ValueSource(strings = {"journals", "../bob's data/run-1", "/missing/v1.0~beta/café (2)"})
   void ordinaryPathIsAccepted(String path) {
     assertThat(converter.convert(path)).isEqualTo(path);
   }
