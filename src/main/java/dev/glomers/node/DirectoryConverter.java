@@ -3,6 +3,7 @@ package dev.glomers.node;
 import java.io.File;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.Converter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a path if creating it would create a directory whose name is shell syntax, such as {@code
@@ -15,7 +16,7 @@ public final class DirectoryConverter implements Converter<String> {
   private static final String SHELL_SYNTAX = "^[-+=?~\"']|[$`\\\\\\p{Cntrl}]|[\"']$";
 
   @Override
-  public String convert(String path) {
+  public @Nullable String convert(String path) {
     for (File each = new File(path); each != null && !each.exists(); each = each.getParentFile()) {
       if (Pattern.compile(SHELL_SYNTAX).matcher(each.getName()).find()) {
         throw new IllegalArgumentException(
@@ -23,6 +24,7 @@ public final class DirectoryConverter implements Converter<String> {
                 + " leading -; write a plain path, ${NAME} or ${NAME:default}");
       }
     }
-    return path;
+    // SmallRye Config passes an empty text for a property that is not set.
+    return path.isEmpty() ? null : path;
   }
 }

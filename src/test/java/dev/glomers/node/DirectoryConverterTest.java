@@ -3,9 +3,13 @@ package dev.glomers.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,5 +32,14 @@ class DirectoryConverterTest {
   @ValueSource(strings = {"journals", "../bob's data/run-1", "/missing/v1.0~beta/café (2)"})
   void ordinaryPathIsAccepted(String path) {
     assertThat(converter.convert(path)).isEqualTo(path);
+  }
+
+  @Test
+  void unsetOrEmptyPropertyNamesNoDirectory() {
+    Part part = Parts.find().get("3b");
+    Part withEmptyValue = part.with(Map.of("glomers.data-dir", ""));
+
+    assertThat(part.config(NodeConfig.class).dataDir()).isEmpty();
+    assertThat(withEmptyValue.config(NodeConfig.class).dataDir()).isEmpty();
   }
 }
