@@ -27,11 +27,11 @@ public final class Ordinals {
   /** {@code config/application.properties} in the working directory. */
   public static final int WORKING_DIRECTORY = 280;
 
-  /** {@code .env} in the project. */
-  static final int PROJECT_ENV_FILE = 293;
+  /** {@code .env} in the project. In dev mode and in tests, Quarkus also reads it, at 295. */
+  static final int PROJECT_ENV_FILE = 296;
 
   /** {@code .env} in the working directory. */
-  static final int WORKING_ENV_FILE = 295;
+  static final int WORKING_ENV_FILE = 297;
 
   /** Properties that code or a saved test sets for one part. */
   public static final int OVERRIDES = 1000;

@@ -2,11 +2,14 @@ package dev.glomers.config.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.smallrye.config.DotEnvConfigSourceProvider;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +85,18 @@ class ConfigFileTest {
   @ValueSource(strings = {"MY_LIST", "GLOMERS_MY_LIST", "export MY_LIST"})
   void usersOwnVariableHasEscapesAndContinuesAsInQuarkus(String name) throws IOException {
     assertThat(readEnv(name + "=a\\tb,\\\n  c=d").getProperties()).containsValue("a\tb,c=d");
+  }
+
+  @Test
+  void ourReadingOverridesThatOfQuarkus() throws IOException {
+    Path file = Files.writeString(directory.resolve(".env"), "GLOMERS_DATA_DIR='/data'");
+    Config config =
+        new SmallRyeConfigBuilder()
+            .withSources(new DotEnvConfigSourceProvider(file.toUri().toString()))
+            .withSources(ConfigFile.read(file).toSource(Ordinals.PROJECT_ENV_FILE))
+            .build();
+
+    assertThat(config.getValue("glomers.data-dir", String.class)).isEqualTo("/data");
   }
 
   @Test
