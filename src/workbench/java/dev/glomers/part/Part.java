@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -261,11 +262,17 @@ public final class Part implements ThreadConfig.Owner {
   /** Returns the values that the user's properties take from variables, and their elements. */
   public synchronized List<String> secrets() {
     if (secrets == null) {
-      secrets =
+      Stream<String> ofReferences =
           overridden().entrySet().stream()
               .filter(property -> property.getValue().contains("${"))
-              .flatMap(property -> load().readUnvalidated(property.getKey()).stream())
+              .flatMap(property -> load().readUnvalidated(property.getKey()).stream());
+      secrets =
+          Stream.concat(ofReferences, PartProperties.names().stream().flatMap(Secrets::valuesFor))
+              // A variable may also hold a map, as in a=1;b=2.
+              .flatMap(
+                  value -> Stream.concat(Stream.of(value), Stream.of(value.split("(^|;)[^;=]+=+"))))
               .flatMap(Secrets::withElements)
+              .filter(value -> !value.isEmpty())
               .toList();
     }
     return secrets;

@@ -96,14 +96,14 @@ public final class ErrorReport {
    */
   public static String rewordConfigProblem(String problem) {
     String text =
-        Secrets.concealIn(problem)
+        Secrets.concealWhole(problem)
             .replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "")
             .replaceAll("\\R", " ");
     Matcher malformed = MALFORMED_VALUE.matcher(text);
     if (malformed.matches()) {
       String name = malformed.group(1);
       String value = malformed.group(2);
-      String shown = Secrets.isOwnSetting(name) ? value : Secrets.concealValue(value);
+      String shown = Secrets.isOwnSetting(name) ? value : Secrets.concealWhole(value);
       // A converter's reason may repeat the value, or a piece of it.
       String advice = adviceFor(malformed.group(3));
       boolean mayLeak =

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,27 +58,32 @@ public final class Secrets {
     return value.isEmpty() || isOwnSetting(name) ? value : "${" + toVariableName(name) + "}";
   }
 
-  /** Replaces each secret within a text, unless the secret is too short to be recognized. */
+  /**
+   * Replaces each secret within a text, and each element of a secret list, unless it is too short
+   * to be recognized.
+   */
   public static String concealIn(String text) {
-    return conceal(text, MIN_DISTINCTIVE_LENGTH);
+    return conceal(text, MIN_DISTINCTIVE_LENGTH, Secrets::withElements);
   }
 
   /**
-   * Does the same as {@link #concealIn}, and also replaces a short secret that is the whole text.
+   * Replaces each whole secret within a text, even a short secret if it is the whole text. This
+   * suits an error message, which quotes only whole values, and whose words may be in any list.
    */
-  public static String concealValue(String text) {
-    return conceal(text, Math.min(text.length(), MIN_DISTINCTIVE_LENGTH));
+  public static String concealWhole(String text) {
+    return conceal(text, Math.min(text.length(), MIN_DISTINCTIVE_LENGTH), Stream::of);
   }
 
-  private static String conceal(String text, int minLength) {
+  private static String conceal(
+      String text, int minLength, Function<String, Stream<String>> toParts) {
     if (text.length() < minLength) {
       return text;
     }
     // One value may contain another, so the longest is replaced first.
     List<Map.Entry<String, String>> found =
-        Stream.concat(System.getenv().entrySet().stream(), ENV_FILE_LINES.stream())
+        variables()
             .flatMap(
-                each -> withElements(each.getValue()).map(part -> Map.entry(each.getKey(), part)))
+                each -> toParts.apply(each.getValue()).map(part -> Map.entry(each.getKey(), part)))
             .filter(each -> each.getValue().length() >= minLength && text.contains(each.getValue()))
             // A variable such as PWD or HOME would otherwise replace the beginning of a path.
             .filter(
@@ -93,13 +99,29 @@ public final class Secrets {
     return concealed;
   }
 
+  private static Stream<Map.Entry<String, String>> variables() {
+    return Stream.concat(System.getenv().entrySet().stream(), ENV_FILE_LINES.stream());
+  }
+
+  /** Returns the secrets that set a property, or an element or a key below it. */
+  public static Stream<String> valuesFor(String property) {
+    // A list is declared as name[*], and a map as name.*.
+    String name = toVariableName(property.replaceFirst("[.\\[]\\*.*", ""));
+    if (isOwnSetting(name)) {
+      return Stream.empty();
+    }
+    return variables()
+        .filter(each -> toVariableName(each.getKey()).matches("(_\\w+_)?" + name + "(_\\w*)?"))
+        .map(Map.Entry::getValue);
+  }
+
   /** Returns a secret, and each of its elements in case a property reads it as a list. */
   public static Stream<String> withElements(String secret) {
     if (!secret.contains(",")) {
       return Stream.of(secret);
     }
     Stream<String> elements = Stream.of(StringUtil.split(secret)).map(String::strip);
-    return Stream.concat(Stream.of(secret), elements.filter(element -> !element.isEmpty()));
+    return Stream.concat(Stream.of(secret), elements);
   }
 
   /** Converts a name such as {@code glomers.data-dir} to the form {@code GLOMERS_DATA_DIR}. */

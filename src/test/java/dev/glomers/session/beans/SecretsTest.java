@@ -10,6 +10,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UnusedSettings;
+import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Secrets;
 import java.io.ByteArrayOutputStream;
@@ -167,20 +168,32 @@ class SecretsTest {
     assertThat(fields).isEqualTo(Map.of("hasReplied", "true"));
   }
 
-  @Test
-  void fieldsShowNoElementOfASecretList() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "List<String>,          'MY_CODES=x1,x2',    codes.get(1)",
+    "List<String>,          MY_CODES_0_=x2,      codes.get(0)",
+    "'Map<String, String>', MY_CODES_BOB=x2,     codes.get(\"bob\")",
+    "'Map<String, String>', MY_CODES=a=x1;b=x2,  codes.get(\"b\")"
+  })
+  void fieldsShowNoElementOfASecret(String type, String line, String element) throws Exception {
     starter.writeEcho(
         """
-        @ConfigProperty(name = "my.codes") List<String> codes;
-        @Inject org.eclipse.microprofile.config.Config config;
-        String code; String key;
-        """,
-        "code = codes.get(1); key = config.getValues(\"keys\", String.class).get(0);");
-    writeEnvFile("MY_CODES=x1,x2\nKEYS=madeUpFirstKey,madeUpSecondKey");
+        @ConfigProperty(name = "my.codes") java.util.%s codes;
+        String code; java.util.Map<String, Integer> uses = new java.util.HashMap<>(); int step;
+        """
+            .formatted(type),
+        "code = %s; uses.put(code, 7); step = 7;".formatted(element));
+    writeEnvFile(line);
 
-    Map<String, String> fields = withPart(SecretsTest::readFieldsAfterRun);
+    assertThat(withPart(SecretsTest::readFieldsAfterRun)).isEqualTo(Map.of("step", "7"));
+  }
 
-    assertThat(fields).isEqualTo(Map.of("key", "\"${KEYS}\""));
+  @Test
+  void elementOfAnyListIsConcealedButGarblesNoErrorMessage() {
+    Secrets.addEnvFile(Map.of("OTHER_KEYS", "madeUpFirstKey,madeUpSecondKey"));
+
+    assertThat(Secrets.concealIn("Bearer madeUpFirstKey")).isEqualTo("Bearer ${OTHER_KEYS}");
+    assertThat(ErrorReport.rewordConfigProblem("my.madeUpFirstKey")).isEqualTo("my.madeUpFirstKey");
   }
 
   @Test

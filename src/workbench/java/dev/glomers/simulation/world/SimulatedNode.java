@@ -153,6 +153,10 @@ public final class SimulatedNode extends ServerNode {
       unchanged.entrySet().retainAll(fields.entrySet());
       fields.keySet().removeAll(unchanged.keySet());
       fields.values().removeIf(text -> secrets.stream().anyMatch(text::contains));
+      // The keys of a map are part of a field's name, as in uses["key"].
+      fields
+          .keySet()
+          .removeIf(name -> name.contains("[") && secrets.stream().anyMatch(name::contains));
       return fields;
     };
   }
