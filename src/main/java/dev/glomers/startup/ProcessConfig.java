@@ -10,6 +10,7 @@ import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.PartSources;
 import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.Packaging;
@@ -94,8 +95,7 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
           "glomers.textbook.retry-delay");
 
   /** Matches the start of a message about a value. The group names its property or variable. */
-  private static final String REFUSED_VALUE =
-      "(?:\\S+ cannot run: )?([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
+  private static final String REFUSED_VALUE = "([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
 
   /**
    * Makes a native executable log as the JVM does. Its logger has already captured stdout, which a
@@ -187,8 +187,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
    * Returns a failure that names the right property, if one is missing or misspelled, or the line
    * that sets a refused value.
    *
-   * @param isOfCommand whether a running command has failed. The command may have read a part's
-   *     files, which this configuration lacks, and which override every file except {@code .env}.
+   * @param isOfCommand whether a running command has failed. This configuration lacks the command's
+   *     options, and the files of its part, which override every file except {@code .env}.
    */
   public static Throwable explain(Throwable failure, boolean isOfCommand) {
     String message = ErrorReport.userMessage(failure).orElse("");
@@ -197,7 +197,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
       return new UserError(message + suggestionFor(unknown.group(1)));
     }
     Matcher refused = Pattern.compile(REFUSED_VALUE).matcher(message);
-    if (configuration != null && refused.lookingAt()) {
+    boolean mayBeAnOption = isOfCommand && failure instanceof InvalidSettingException;
+    if (configuration != null && !mayBeAnOption && refused.lookingAt()) {
       ConfigValue value = configuration.readUnexpanded(refused.group(1));
       Path file = Path.of(String.valueOf(value.getSourceName()));
       if (Files.isRegularFile(file) && (!isOfCommand || file.endsWith(".env"))) {

@@ -85,7 +85,12 @@ class ConfigurationIT extends LauncherFixture {
     Files.delete(file);
     Files.writeString(workDirectory.resolve(".env"), "GLOMERS_PART_RATE=${RATE:-5}");
     assertThat(run(Map.of(), "", glomers("simulate", "3b")).err().replaceAll("\\s+", " "))
-        .contains(".env: line 1: 3b-broadcast cannot run: glomers.part.rate");
+        .contains(".env: line 1: glomers.part.rate");
+
+    Files.writeString(workDirectory.resolve(".env"), "GLOMERS_PART_RATE=5");
+    assertThat(run(Map.of(), "", glomers("simulate", "3b", "--rate", "-1")).err())
+        .contains("range")
+        .doesNotContain(".env:");
   }
 
   @Test

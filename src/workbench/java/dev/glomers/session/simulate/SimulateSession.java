@@ -30,6 +30,7 @@ import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.startup.ProcessConfig;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.Notice;
@@ -210,7 +211,9 @@ public final class SimulateSession {
     try {
       step.run();
     } catch (NoSuchElementException | ConfigValidationException e) {
-      String message = ErrorReport.userMessage(e).orElseThrow(() -> e);
+      String message =
+          ErrorReport.userMessage(ProcessConfig.explain(e, /* isOfCommand= */ true))
+              .orElseThrow(() -> e);
       Notice.print(part + " cannot run: " + message);
       misconfiguredCount++;
     }
