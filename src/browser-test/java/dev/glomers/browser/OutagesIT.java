@@ -62,6 +62,13 @@ class OutagesIT {
   }
 
   @Test
+  void resultsCountTheMessageThatAKillDropsInFlight() {
+    tab.open(FLOODING + "&latency=100&do=3.5 kill n1&do=4.5 start n1&at=5");
+
+    assertThat(countOf("lost otherwise")).isEqualTo(1);
+  }
+
+  @Test
   void killOfAPausedNodeLosesTheMessagesInItsStdin() {
     tab.open(FLOODING + "&do=3 pause n2&do=4 kill n2&do=5 start n2&at=7");
 

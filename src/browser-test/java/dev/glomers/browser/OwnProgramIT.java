@@ -157,6 +157,19 @@ class OwnProgramIT {
     assertRunsOurs("Textbook");
   }
 
+  @Test
+  void chosenSolutionReplacesThatOfTheAddress() throws IOException {
+    open(startGlomers("watch", "#part=3b&v=6&time-limit=1&bean=mine", "--solution=tuned"));
+    tab.page.waitForFunction("() => Boolean(view.run?.result)");
+    assertRunsOurs("Tuned");
+
+    tab.page.click("#change");
+    tab.page.evaluate("ui.form.properties.value = 'glomers.solution=textbook'");
+    clickForNewRun("#apply");
+
+    assertRunsOurs("Textbook");
+  }
+
   private void useEveryControl(String own, List<String> ourTabs) {
     useControlsThatKeepTheProgram(own);
     assertThat(tab.page.locator("#solutions [aria-current=false]"))

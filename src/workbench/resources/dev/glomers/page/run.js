@@ -120,6 +120,8 @@ class Run {
     const message = this.underway.get(number);
     if (!this.underway.delete(number)) return;
     Object.assign(message, { end: this.here.time, endAt: this.here.at, lost: message.overflowed ? "full" : lost });
+    // A kill drops messages before its own event announces the outage.
+    if (lost === "dead" && !message.outage) this.nodes.get(message.dest)?.affected.push(message);
     const { operation } = message;
     if (operation) {
       if (!lost) this.reach(operation);

@@ -78,6 +78,7 @@ function addressOfSettings() {
   }
   next.set("nemesis", [...ui.faults.querySelectorAll(":checked")].map(each => each.value).join() || "none");
   lines(ui.form.properties).map(line => line.split(/\s*=\s*(.*)/)).forEach(([name, value = ""]) => next.set(name, value));
+  if (next.has("glomers.solution")) ["solution", "bean"].forEach(name => next.delete(name));
   lines(ui.form.done).forEach(act => next.append("do", act));
   return next;
 }

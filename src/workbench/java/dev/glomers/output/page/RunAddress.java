@@ -111,6 +111,9 @@ public final class RunAddress {
     changes.seed().ifPresent(seed -> set(SEED, Long.toString(seed)));
     changes.options().forEach(this::applyOption);
     changes.properties().forEach(this::setProperty);
+    if (changes.properties().containsKey(Solution.PROPERTY)) {
+      remove(BEAN);
+    }
     changes.interventions().forEach(action -> add(INTERVENTION, action));
     return this;
   }
@@ -161,7 +164,7 @@ public final class RunAddress {
     return getLong(VERSION, 1);
   }
 
-  /** Returns the name of the user's bean that has saved this run as a failure, or "". */
+  /** Returns the name of the user's bean whose saved failure this address describes, or "". */
   String bean() {
     return get(BEAN);
   }
