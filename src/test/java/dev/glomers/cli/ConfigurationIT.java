@@ -290,10 +290,16 @@ class ConfigurationIT extends LauncherFixture {
   @Tag("long")
   void userDirIsTheWorkingDirectory() throws Exception {
     Path launchers = copyBuild("copy").resolve("nodes");
+    // Without a pending request, the node could exit before it has created its journal.
+    String read =
+        """
+        {"src":"c1","dest":"n0","body":{"type":"read","msg_id":2,"key":1}}
+        """;
     run(
         Map.of(),
-        INIT,
+        INIT + read,
         launchers.resolve("lin-kv").toString(),
+        "-Dglomers.drain-timeout=1m",
         "-Dglomers.durability=disk",
         "-Dglomers.data-dir=${user.dir}/data");
     assertThat(workDirectory.resolve("data/n0.journal")).exists();
