@@ -94,8 +94,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
           "glomers.textbook.batch-delay",
           "glomers.textbook.retry-delay");
 
-  /** Matches the start of a message about a value. The group names its property or variable. */
-  private static final String REFUSED_VALUE = "([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
+  /** Matches the start of each problem with a value. The group names its property or variable. */
+  private static final String REFUSED_VALUE = "(?:^|; )([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
 
   /**
    * Makes a native executable log as the JVM does. Its logger has already captured stdout, which a
@@ -198,7 +198,7 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     }
     Matcher refused = Pattern.compile(REFUSED_VALUE).matcher(message);
     boolean mayBeAnOption = isOfCommand && failure instanceof InvalidSettingException;
-    if (configuration != null && !mayBeAnOption && refused.lookingAt()) {
+    while (configuration != null && !mayBeAnOption && refused.find()) {
       ConfigValue value = configuration.readUnexpanded(refused.group(1));
       Path file = Path.of(String.valueOf(value.getSourceName()));
       if (Files.isRegularFile(file) && (!isOfCommand || file.endsWith(".env"))) {
