@@ -101,7 +101,7 @@ class QuarkusProjectIT {
       assertThat(readScreen(screens))
           .contains("1-echo passed", "Part 2: Unique", "with `generate_ok`");
     } finally {
-      watch.destroyForcibly();
+      stop(watch);
     }
   }
 
@@ -256,8 +256,14 @@ class QuarkusProjectIT {
 
       assertThat(WatchServerFixture.get(run).body()).contains("start glomers watch again");
     } finally {
-      watch.destroyForcibly();
+      stop(watch);
     }
+  }
+
+  /** Unlike SIGKILL, SIGTERM lets a native command stop the JVM that it has started. */
+  private static void stop(Process command) throws InterruptedException {
+    command.destroy();
+    command.waitFor();
   }
 
   /** Replaces the file in one step, so that the watcher never sees half of it. */
