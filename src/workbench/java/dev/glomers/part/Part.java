@@ -272,6 +272,8 @@ public final class Part implements ThreadConfig.Owner {
               .flatMap(
                   value -> Stream.concat(Stream.of(value), Stream.of(value.split("(^|;)[^;=]+=+"))))
               .flatMap(Secrets::withElements)
+              // The conversion to a number drops leading zeros.
+              .map(value -> value.replaceFirst("^0+(?=\\d+$)", ""))
               .filter(value -> !value.isEmpty())
               .toList();
     }

@@ -172,6 +172,7 @@ class SecretsTest {
   @CsvSource({
     "List<String>,          'MY_CODES=x1,x2',    codes.get(1)",
     "List<String>,          MY_CODES_0_=x2,      codes.get(0)",
+    "List<Integer>,         'MY_CODES=012,034',  codes.get(1).toString()",
     "'Map<String, String>', MY_CODES_BOB=x2,     codes.get(\"bob\")",
     "'Map<String, String>', MY_CODES=a=x1;b=x2,  codes.get(\"b\")"
   })

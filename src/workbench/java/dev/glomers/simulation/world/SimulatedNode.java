@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -147,16 +148,15 @@ public final class SimulatedNode extends ServerNode {
     if (secrets.isEmpty()) {
       return this::readFields;
     }
+    Predicate<String> hasSecret = text -> secrets.stream().anyMatch(text::contains);
     Map<String, String> unchanged = readFields();
     return () -> {
       Map<String, String> fields = readFields();
       unchanged.entrySet().retainAll(fields.entrySet());
       fields.keySet().removeAll(unchanged.keySet());
-      fields.values().removeIf(text -> secrets.stream().anyMatch(text::contains));
+      fields.values().removeIf(hasSecret);
       // The keys of a map are part of a field's name, as in uses["key"].
-      fields
-          .keySet()
-          .removeIf(name -> name.contains("[") && secrets.stream().anyMatch(name::contains));
+      fields.keySet().removeIf(name -> name.contains("[") && hasSecret.test(name));
       return fields;
     };
   }
