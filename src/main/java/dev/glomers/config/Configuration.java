@@ -80,8 +80,8 @@ public final class Configuration {
   }
 
   /**
-   * Returns a property's raw value with its source. This method adds no further source, because the
-   * value that names such a source may be the faulty one.
+   * Returns a property's raw value with its source. Unlike {@link #values}, this method loads no
+   * file that {@code smallrye.config.locations} names, because that property may be the faulty one.
    */
   public ConfigValue readUnexpanded(String property) {
     SmallRyeConfigBuilder builder =
