@@ -2,6 +2,7 @@ package dev.glomers.part;
 
 import dev.glomers.config.Configuration;
 import dev.glomers.config.DeclaredProperties;
+import dev.glomers.support.text.Shipped;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,45 +16,12 @@ public final class PartProperties {
   /** The prefix of the properties in which a part's second test differs from its first. */
   static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
 
-  /**
-   * The names of the workbench's {@code TestOption} constants. A node ignores their values, but
-   * needs the names to warn of a misspelled property.
-   */
-  static final List<String> TEST_OPTIONS =
-      List.of(
-          "nodes",
-          "node-count",
-          "concurrency",
-          "time-limit",
-          "rate",
-          "latency",
-          "latency-dist",
-          "topology",
-          "nemesis",
-          "nemesis-interval",
-          "availability",
-          "consistency-models",
-          "key-count",
-          "max-txn-length",
-          "max-writes-per-key",
-          "victims",
-          "heal",
-          "recovery",
-          "no-wrap-around",
-          "new-clients",
-          "simple-outages",
-          "jitter",
-          "stalls",
-          "startup",
-          "faults",
-          "operations");
-
   private PartProperties() {}
 
   /** Returns the names of all properties that a part can set. */
   public static Set<String> names() {
     Set<String> names = new LinkedHashSet<>();
-    for (String option : TEST_OPTIONS) {
+    for (String option : Shipped.TEST_OPTIONS) {
       // A list may also be written with indexes, such as nemesis[0]=kill.
       for (String suffix : List.of(option, option + "[*]")) {
         names.add(FIRST_TEST_PREFIX + suffix);

@@ -15,6 +15,7 @@ import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.Packaging;
 import dev.glomers.support.text.Notice;
+import dev.glomers.support.text.Shipped;
 import dev.glomers.support.text.Spelling;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
@@ -62,37 +63,9 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   private static final List<String> UNCHECKED_PREFIXES =
       List.of(PartConfig.PREFIX + ".", "glomers.textbook.");
 
-  /**
-   * The properties with those prefixes that the project's own files set. A node accepts them
-   * without a lookup in the class index, which would slow down every start.
-   */
-  static final Set<String> COMMON_PROPERTIES =
-      Set.of(
-          "glomers.part.again.availability",
-          "glomers.part.again.nemesis",
-          "glomers.part.availability",
-          "glomers.part.check.advised-faults",
-          "glomers.part.check.advised-latency",
-          "glomers.part.check.required-faults",
-          "glomers.part.check.store",
-          "glomers.part.concurrency",
-          "glomers.part.consistency-models",
-          "glomers.part.goal.msgs-per-op",
-          "glomers.part.goal.worst-lag",
-          "glomers.part.keeps",
-          "glomers.part.latency",
-          "glomers.part.limit.latency-max",
-          "glomers.part.limit.latency-median",
-          "glomers.part.limit.msgs-per-op",
-          "glomers.part.nemesis",
-          "glomers.part.node-count",
-          "glomers.part.rate",
-          "glomers.part.textbook",
-          "glomers.part.time-limit",
-          "glomers.part.withstands",
-          "glomers.part.workload",
-          "glomers.textbook.batch-delay",
-          "glomers.textbook.retry-delay");
+  /** Our own properties with those prefixes. A node accepts them without the class index. */
+  private static final List<String> UNCHECKED_PROPERTIES =
+      Shipped.properties().map("glomers."::concat).filter(ProcessConfig::isUnchecked).toList();
 
   /** Matches the start of each problem with a value. The group names its property or variable. */
   private static final String REFUSED_VALUE = "(?:^|; )([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
@@ -168,13 +141,17 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     List<ConfigSource> propertiesFiles = new ArrayList<>(sources);
     // The names in a .env file have been checked as variables.
     propertiesFiles.removeIf(source -> source instanceof EnvConfigSource);
-    for (String name : uncommonProperties(propertiesFiles)) {
-      if (UNCHECKED_PREFIXES.stream().anyMatch(name::startsWith)
+    for (String name : propertiesToCheck(propertiesFiles)) {
+      if (isUnchecked(name)
           && !PartProperties.names().contains(name.replaceFirst("\\[\\d+]$", "[*]"))) {
         Notice.printOnce("ignored the unknown property " + name + suggestionFor(name));
       }
     }
     return sources;
+  }
+
+  private static boolean isUnchecked(String property) {
+    return UNCHECKED_PREFIXES.stream().anyMatch(property::startsWith);
   }
 
   private static String suggestionFor(String unknownProperty) {
@@ -242,12 +219,12 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
       // A -D option may name a property of the project. Each part rejects unknown names later.
       builder.withMappingIgnore("glomers.**");
     }
-    Set<String> uncommon = uncommonProperties(sources);
+    Set<String> toCheck = propertiesToCheck(sources);
     // Quarkus's build has recorded the project's config/, which a training run does not select.
-    uncommon.addAll(uncommonProperties(builder.getSources()));
+    toCheck.addAll(propertiesToCheck(builder.getSources()));
     configuration = PartProperties.configurationOf(sources);
     omittedMappings = configuration.addToAndOmitIncompleteMappings(builder);
-    if (!builder.getDefaultValues().keySet().containsAll(uncommon)) {
+    if (!builder.getDefaultValues().keySet().containsAll(toCheck)) {
       // Only the class index knows the names in @ConfigProperty, and reading it takes time.
       PartProperties.names().forEach(builder::withMappingIgnore);
     }
@@ -263,8 +240,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     return parts.sourcesOf(parts.requestedByProfile().orElse(null));
   }
 
-  /** Returns the {@code glomers.*} properties that are set, except the common ones. */
-  private static Set<String> uncommonProperties(List<ConfigSource> sources) {
+  /** Returns the {@code glomers.*} properties that are set, except our unchecked properties. */
+  static Set<String> propertiesToCheck(List<ConfigSource> sources) {
     List<String> keys = new ArrayList<>(System.getProperties().stringPropertyNames());
     for (ConfigSource source : sources) {
       keys.addAll(source.getPropertyNames());
@@ -272,10 +249,11 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     Set<String> names = new TreeSet<>();
     for (String key : keys) {
       String name = key.startsWith("%") ? key.substring(key.indexOf('.') + 1) : key;
-      if (name.startsWith("glomers.") && !COMMON_PROPERTIES.contains(name)) {
+      if (name.startsWith("glomers.")) {
         names.add(name);
       }
     }
+    names.removeAll(UNCHECKED_PROPERTIES);
     return names;
   }
 }

@@ -13,7 +13,7 @@
  *
  * <ul>
  *   <li>If it changes the test, as {@code --rate} does, declare it in {@link
- *       dev.glomers.part.TestOption}, with its name in {@code PartProperties.TEST_OPTIONS}. All
+ *       dev.glomers.part.TestOption}, and let {@code ShippedReferenceTest} list its name. All
  *       commands, saved failures and addresses then have it.
  *   <li>Otherwise add a field to the command, and a component to the {@code Settings} of the
  *       command's session. {@link dev.glomers.cli.OptionGroup.InGroup} chooses the option's heading

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parameter of a test, such as the number of nodes. An option that this class declares, and that
- * {@code PartProperties.TEST_OPTIONS} names, is available everywhere, as a name with a textual
- * value: in a part's file (as {@code glomers.part.<name>}), on the command line (as {@code
- * --<name>}), in saved failures, and in the URL of a run in the visualizer.
+ * A parameter of a test, such as the number of nodes. An option that this class declares is
+ * available everywhere, as a name with a textual value: in a part's file (as {@code
+ * glomers.part.<name>}), on the command line (as {@code --<name>}), in saved failures, and in the
+ * URL of a run in the visualizer.
  *
  * @param <T> the type of the option's value
  * @param name the name without a prefix, such as {@code node-count}

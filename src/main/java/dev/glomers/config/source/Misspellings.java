@@ -28,19 +28,6 @@ public final class Misspellings {
   private static final String PREFIX = "glomers";
 
   /**
-   * The variables that are accepted without listing all properties: those that are no properties,
-   * and those that nodes often have.
-   */
-  private static final List<String> COMMON_VARIABLES =
-      List.of(
-          "GLOMERS_PARTS",
-          "GLOMERS_PASS_ENV",
-          "GLOMERS_HOST",
-          "GLOMERS_DATA_DIR",
-          "GLOMERS_DURABILITY",
-          "GLOMERS_CHALLENGE");
-
-  /**
    * Matches the variables of removed properties. They resemble no current property, and a node that
    * ignored them could be less durable than its user believes.
    */
@@ -69,7 +56,7 @@ public final class Misspellings {
   List<String> checkVariables(Collection<String> variables) {
     List<String> warnings = new ArrayList<>();
     // The source of a .env file lists each variable a second time, as a property with dots.
-    Set<String> checked = new HashSet<>(COMMON_VARIABLES);
+    Set<String> checked = new HashSet<>();
     for (String variable : new TreeSet<>(variables)) {
       // The variable of a profile begins with the profile's name, as in _3D_BROADCAST_GLOMERS_.
       String name = toVariableName(variable);
@@ -81,6 +68,9 @@ public final class Misspellings {
       }
       // An index such as [0] is written _0_ in a variable, and is declared as [*].
       String declaredName = name.replaceAll("_\\d+_(?=_|$)", toVariableName("[*]"));
+      if (Secrets.isOwnSetting(declaredName)) {
+        continue;
+      }
       List<String> known = properties.get().stream().map(Secrets::toVariableName).toList();
       if (known.contains(declaredName)) {
         continue;

@@ -47,10 +47,7 @@ public final class Secrets {
       return false;
     }
     return PLAIN_VARIABLES.contains(setting.group())
-        || Stream.of(Shipped.DURATIONS, Shipped.OTHER_PROPERTIES)
-            .flatMap(List::stream)
-            .map(Secrets::toVariableName)
-            .anyMatch(setting.group(1).replace("PART_AGAIN_", "PART_")::equals);
+        || Shipped.properties().map(Secrets::toVariableName).anyMatch(setting.group(1)::equals);
   }
 
   /** Returns what we may write as the value of a variable, or of the property that it sets. */

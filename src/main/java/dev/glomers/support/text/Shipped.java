@@ -1,6 +1,7 @@
 package dev.glomers.support.text;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The names that Glomers itself declares. They are listed, and not looked up in the class index,
@@ -29,25 +30,40 @@ public final class Shipped {
           gossip.store-delay textbook.batch-delay textbook.retry-delay txn.catch-up-timeout
           """);
 
+  /**
+   * The names of the workbench's {@code TestOption} constants. A node ignores their values, but
+   * needs the names to warn of a misspelled property.
+   */
+  public static final List<String> TEST_OPTIONS =
+      words(
+          """
+          availability concurrency consistency-models faults heal jitter key-count latency
+          latency-dist max-txn-length max-writes-per-key nemesis nemesis-interval new-clients
+          no-wrap-around node-count nodes operations rate recovery simple-outages stalls startup
+          time-limit topology victims
+          """);
+
   /** All other properties, without the prefix {@code glomers.}. */
-  public static final List<String> OTHER_PROPERTIES =
+  private static final List<String> OTHER_PROPERTIES =
       words(
           """
           challenge consensus.durability consensus.snapshot-bytes data-dir durability
           gossip.acknowledge gossip.durability gossip.topology kafka.max-poll-entries
-          kafka.offset-block part.availability part.check.advised-faults part.check.advised-latency
-          part.check.required-faults part.check.store part.concurrency part.consistency-models
-          part.faults part.goal.latency-max part.goal.latency-median part.goal.msgs-per-op
-          part.goal.worst-lag part.heal part.jitter part.keeps part.key-count part.latency
-          part.latency-dist part.limit.latency-max part.limit.latency-median part.limit.msgs-per-op
-          part.limit.worst-lag part.max-txn-length part.max-writes-per-key part.nemesis
-          part.nemesis-interval part.new-clients part.no-wrap-around part.node-count part.nodes
-          part.operations part.rate part.recovery part.simple-outages part.stalls part.startup
-          part.textbook part.time-limit part.topology part.victims part.withstands part.workload
-          solution
+          kafka.offset-block part.check.advised-faults part.check.advised-latency
+          part.check.required-faults part.check.store part.goal.latency-max part.goal.latency-median
+          part.goal.msgs-per-op part.goal.worst-lag part.keeps part.limit.latency-max
+          part.limit.latency-median part.limit.msgs-per-op part.limit.worst-lag part.textbook
+          part.withstands part.workload solution
           """);
 
   private Shipped() {}
+
+  /** Returns the names of all properties, without the prefix {@code glomers.}. */
+  public static Stream<String> properties() {
+    return Stream.concat(
+        Stream.concat(DURATIONS.stream(), OTHER_PROPERTIES.stream()),
+        TEST_OPTIONS.stream().flatMap(name -> Stream.of("part." + name, "part.again." + name)));
+  }
 
   private static List<String> words(String text) {
     return List.of(text.replace('\n', ' ').split(" "));

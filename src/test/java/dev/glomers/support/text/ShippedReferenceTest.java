@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.config.DeclaredProperties;
 import dev.glomers.manual.GeneratedSection;
-import dev.glomers.part.PartProperties;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Wiring;
 import dev.glomers.support.index.ClassIndex;
 import io.smallrye.config.ConfigMappings;
@@ -38,15 +38,17 @@ class ShippedReferenceTest {
     Set<String> durations = ours(declaredDurations());
     // The options of a test are plain numbers, and so are its limits to most users.
     durations.removeIf(name -> name.startsWith("part."));
-    Set<String> others = ours(PartProperties.names());
+    Set<String> others = ours(DeclaredProperties.all());
     others.removeAll(durations);
-    others.removeIf(name -> name.endsWith("[*]") || name.startsWith("part.again."));
+    others.removeIf(name -> name.endsWith("[*]"));
+    Set<String> options = new TreeSet<>(TestOption.ALL.stream().map(TestOption::name).toList());
 
     Set<String> challenges = new TreeSet<>(Wiring.challengeNames());
     challenges.retainAll(valuesInOurClasses(Named.class, "value"));
 
     String source = Files.readString(SOURCE).replace("\r\n", "\n");
     String generated = withList(source, "CHALLENGES", challenges);
+    generated = withList(generated, "TEST_OPTIONS", options);
     generated = withList(withList(generated, "DURATIONS", durations), "OTHER_PROPERTIES", others);
 
     if (Boolean.getBoolean(GeneratedSection.UPDATE_PROPERTY)) {
