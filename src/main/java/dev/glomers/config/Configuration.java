@@ -63,7 +63,7 @@ public final class Configuration {
 
   /** Adds the sources, the interceptors and the challenges' own defaults to a builder. */
   public SmallRyeConfigBuilder addSourcesTo(SmallRyeConfigBuilder builder) {
-    builder.withInterceptors(interceptor, new MissingUnitInterceptor());
+    builder.withInterceptors(interceptor, new NumberInterceptor());
     return builder.withSources(new ChallengeDefaults()).withSources(sources);
   }
 

@@ -134,9 +134,6 @@ public final class Consensus {
     this.scheduler = scheduler;
     this.storage = storage;
     this.config = config;
-    ConfigChecks.requireAtLeast(Duration.ZERO, config.interval(), "glomers.consensus.interval");
-    ConfigChecks.requireAtLeast(
-        Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
     if (config.durability() == Durability.SEQ_KV || config.durability() == Durability.LIN_KV) {
       throw new InvalidSettingException(
           "glomers.durability: consensus supports only temporary, disk and memory, not "

@@ -88,14 +88,8 @@ public final class Gossip {
     this.seqKv = seqKv;
     this.linKv = linKv;
     this.config = config;
-    String prefix = "glomers.gossip.";
-    ConfigChecks.requireAtLeast(Duration.ZERO, config.interval(), prefix + "interval");
-    ConfigChecks.requireAtLeast(Duration.ZERO, config.guard(), prefix + "guard");
-    ConfigChecks.requireAtLeast(Duration.ZERO, config.ackDelay(), prefix + "ack-delay");
-    ConfigChecks.requireAtLeast(Duration.ZERO, config.storeDelay(), prefix + "store-delay");
     ConfigChecks.requireAtLeast(
-        Duration.ofMillis(1), config.retryInterval(), prefix + "retry-interval");
-    ConfigChecks.requireAtLeast(Duration.ZERO, config.catchUpDelay(), prefix + "catch-up-delay");
+        Duration.ofMillis(1), config.retryInterval(), "glomers.gossip.retry-interval");
   }
 
   /** Returns how widely an item must be replicated before {@link Replication#add} completes. */

@@ -112,19 +112,11 @@ class GossipTest {
     assertThat(node.node().displayedState()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "interval, -1ms",
-    "guard, -1ms",
-    "ack-delay, -1ms",
-    "store-delay, -1ms",
-    "retry-interval, 0ms",
-    "catch-up-delay, -1ms"
-  })
-  void outOfRangeDurationIsRejectedWithPropertyName(String property, String time) {
-    assertThatThrownBy(() -> GossipCluster.of(2, 1, Map.of(property, time)))
+  @Test
+  void retryIntervalOfZeroIsRejectedWithItsName() {
+    assertThatThrownBy(() -> GossipCluster.of(2, 1, Map.of("retry-interval", "0ms")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("glomers.gossip." + property);
+        .hasMessageContaining("glomers.gossip.retry-interval");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.glomers.challenge.txn;
 
 import dev.glomers.challenge.MicroOperation;
-import dev.glomers.config.ConfigChecks;
 import dev.glomers.gossip.Gossip;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
@@ -12,7 +11,6 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -130,8 +128,6 @@ public final class Txn implements Challenge, Inspectable {
     this.gossip = gossip;
     this.scheduler = scheduler;
     this.config = config;
-    ConfigChecks.requireAtLeast(
-        Duration.ZERO, config.catchUpTimeout(), "glomers.txn.catch-up-timeout");
   }
 
   record TxnBody(List<MicroOperation> txn) {

@@ -1,17 +1,9 @@
 package dev.glomers.challenge.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.challenge.Configs;
-import dev.glomers.gossip.Gossip;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
-import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.TestScheduler;
-import dev.glomers.runtime.host.TestNode;
-import dev.glomers.simulation.Collaborators;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,18 +51,6 @@ class TxnTest {
     cluster.execute(0, "[['w',1,5],['w','k',5],['r',2,null]]");
     assertThat(cluster.node(0).challenge().keys())
         .containsExactlyInAnyOrder(Json.of(1), Json.of("k"));
-  }
-
-  @Test
-  void negativeCatchUpTimeoutIsRejectedWithThePropertyName() {
-    TestScheduler scheduler = new TestScheduler();
-    MessageBus bus = new TestNode(scheduler).bus();
-    Gossip gossip =
-        Configs.gossip(Map.of()).apply(new Collaborators(bus, scheduler, Configs.NO_STORAGE));
-    TxnConfig config = Configs.withOverrides(TxnConfig.class, Map.of("catch-up-timeout", "-1ms"));
-    assertThatThrownBy(() -> new Txn(gossip, scheduler, config))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("glomers.txn.catch-up-timeout");
   }
 
   @ParameterizedTest

@@ -2,10 +2,12 @@ package dev.glomers.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.text.Shipped;
 import io.smallrye.config.PropertiesConfigSource;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A process prints each notice only once, so no two tests here use the same setting. */
 @Isolated("replaces stderr")
-class MissingUnitInterceptorTest {
+class NumberInterceptorTest {
   private static final String INTERVAL = "glomers.gossip.interval";
 
   @Test
@@ -85,6 +87,21 @@ class MissingUnitInterceptorTest {
                     .singleElement()
                     .asString()
                     .contains(name + "=210 means"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "glomers.textbook.batch-delay,      ${UNSET:-1s}, '-1s; write ${NAME:default}, without the minus'",
+    "glomers.part.limit.msgs-per-op,    -30,          -30",
+    "glomers.txn.catch-up-timeout,      -PT1S,        -PT1S",
+    "glomers.consensus.interval,        PT-1S,        PT-1S",
+    "%3d-broadcast.glomers.gossip.guard, -1ms,        -1ms"
+  })
+  void negativeValueIsRefusedByTheNameThatWasSet(String name, String value, String ending) {
+    Throwable refusal = catchThrowable(partWith(Map.of(name, value))::settings);
+
+    assertThat(ErrorReport.userMessage(refusal))
+        .contains(name + ": must not be negative: " + ending);
   }
 
   private static Part partWith(Map<String, String> properties) {
