@@ -104,6 +104,16 @@ class NumberInterceptorTest {
         .contains(name + ": must not be negative: " + ending);
   }
 
+  @Test
+  void everyDeclaredDurationRefusesANegativeValue() {
+    for (String duration : Shipped.DURATIONS) {
+      String name = "glomers." + duration;
+      Throwable refusal = catchThrowable(partWith(Map.of(name, "-1ms"))::settings);
+
+      assertThat(ErrorReport.userMessage(refusal)).contains(name + ": must not be negative: -1ms");
+    }
+  }
+
   private static Part partWith(Map<String, String> properties) {
     return Parts.find().get("3d-broadcast").with(properties);
   }
