@@ -1,7 +1,10 @@
 package dev.glomers.runtime;
 
+import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,6 +38,13 @@ public interface Scheduler {
 
   /** Runs a task once, on the event loop, after at least the given delay. */
   Timer after(Duration delay, Runnable task);
+
+  /** Returns a stage that completes on the event loop, after at least the given duration. */
+  default CompletionStage<Void> delay(Duration duration) {
+    CompletableFuture<Void> elapsed = new NonBlockingFuture<>();
+    after(duration, () -> elapsed.complete(null));
+    return elapsed;
+  }
 
   /**
    * Runs a task repeatedly on the event loop until the returned timer is canceled. The first run is

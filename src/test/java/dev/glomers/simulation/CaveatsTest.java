@@ -35,7 +35,7 @@ class CaveatsTest {
             Unsimulated.ClockIds.class,
             "duplicate.*ClockIds.generate\\(Unsimulated.java:\\d+\\) calls System.currentTimeMillis"),
         arguments(Unsimulated.ScheduledReplies.class, "replyToAll\\(\\) has @Scheduled"),
-        arguments(Unsimulated.DelayedUni.class, "calls UniOnItemDelay.by.*use Scheduler.after"),
+        arguments(Unsimulated.DelayedUni.class, "calls UniOnItemDelay.by.*use Scheduler.delay"),
         arguments(Unsimulated.OtherThread.class, "\"worker\" used the node n0.*calls new Thread"));
   }
 

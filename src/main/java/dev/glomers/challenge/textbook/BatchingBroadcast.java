@@ -111,7 +111,7 @@ public final class BatchingBroadcast implements Challenge, Observed {
     if (outbox == null) {
       outbox = new ArrayList<>();
       outboxes.put(neighbor, outbox);
-      scheduler.after(batchDelay, () -> flush(neighbor));
+      scheduler.delay(batchDelay).thenRun(() -> flush(neighbor));
     }
     return outbox;
   }

@@ -103,7 +103,7 @@ public final class RetryingBroadcast implements Challenge, Observed {
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
-                scheduler.after(retryDelay, () -> sendUntilAcknowledged(neighbor, gossip));
+                scheduler.delay(retryDelay).thenRun(() -> sendUntilAcknowledged(neighbor, gossip));
               }
             });
   }

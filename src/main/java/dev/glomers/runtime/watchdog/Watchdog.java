@@ -172,7 +172,7 @@ public final class Watchdog {
     return new NodeBug(
         NodeBug.Kind.BLOCKED,
         "the wait" + stack.atUserLine() + " blocks the event loop",
-        STAGE_REMEDY + " To let time pass, use Scheduler.after.");
+        STAGE_REMEDY + " To let time pass, use Scheduler.delay.");
   }
 
   private static NodeBug describeLongEvent(NodeStack stack) {

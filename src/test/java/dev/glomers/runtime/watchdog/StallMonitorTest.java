@@ -65,7 +65,7 @@ class StallMonitorTest {
     assertThatThrownBy(request.reply()::get)
         .cause()
         .isInstanceOf(Violation.class)
-        .hasMessageContainingAll("the wait at", "(SlowNode.java:", "Scheduler.after");
+        .hasMessageContainingAll("the wait at", "(SlowNode.java:", "Scheduler.delay");
   }
 
   @Test

@@ -14,7 +14,7 @@ public enum UnsimulatedApi {
       "java.util.Calendar.getInstance"),
 
   REAL_TIMER(
-      "waits on the real clock instead of the simulated one; use Scheduler.after",
+      "waits on the real clock instead of the simulated one; use Scheduler.delay",
       "java.util.concurrent.CompletableFuture.(orTimeout|completeOnTimeout|delayedExecutor)",
       "java.util.concurrent.Scheduled\\w+.schedule",
       "java.util.Timer.schedule",
