@@ -242,7 +242,8 @@ public final class Gossip {
               started.complete(replication);
               return state;
             });
-    result.handle((unused, failure) -> failure != null && started.completeExceptionally(failure));
+    // After a success, started is already complete. This passes on only a failure.
+    Deferred.forward(result.thenCompose(unused -> started), started);
     return result;
   }
 }

@@ -32,7 +32,7 @@ final class PendingReplies {
     CompletableFuture<T> reply = new NonBlockingFuture<>();
     Pending pending = new Pending(reply, code);
     replies.add(pending);
-    operation.handle((result, failure) -> replies.remove(pending));
+    operation.whenComplete((result, failure) -> replies.remove(pending));
     Deferred.forward(operation, reply);
     failIfDiskIsFull();
     return reply;

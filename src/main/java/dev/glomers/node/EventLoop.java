@@ -126,7 +126,7 @@ final class EventLoop {
           && scheduler.now().compareTo(deadline) < 0) {
         runTurn(wait, DRAIN_POLL_NANOS);
       }
-      node.logPendingWork();
+      node.logExit();
     } finally {
       writer.close();
       watchdog.detach();
@@ -222,14 +222,14 @@ final class EventLoop {
     } catch (StorageException e) {
       throw e;
     } catch (RuntimeException e) {
-      node.logUnhandled("timer", e);
+      node.onTimerException(e);
     }
     endEvent();
   }
 
   /** Ends an event, and reports any failure or blocking call that a stage has swallowed. */
   private void endEvent() {
-    SwallowedErrors.endEvent(e -> node.logUnhandled("callback", e));
+    SwallowedErrors.endEvent(node::onCallbackException);
     NodeBug blockingCall = watchdog.endEvent();
     if (blockingCall != null) {
       log.accept(blockingCall.toString());

@@ -12,6 +12,7 @@ public final class RpcException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int code;
+  private final boolean isUnfitValue;
 
   public RpcException(ErrorCode code, String text) {
     this(code.code(), text);
@@ -19,13 +20,18 @@ public final class RpcException extends RuntimeException {
 
   /** Creates an exception with any numeric code, even one that the protocol does not define. */
   public RpcException(int code, String text) {
-    this(code, text, null);
+    this(code, text, null, /* isUnfitValue= */ false);
   }
 
-  private RpcException(int code, String text, @Nullable Throwable cause) {
+  private RpcException(int code, String text, @Nullable Throwable cause, boolean isUnfitValue) {
     // A failed request is an expected outcome, so a stack trace would only cost time.
-    super(text, cause, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    super(text, cause, /* enableSuppression= */ false, /* writableStackTrace= */ isUnfitValue);
     this.code = code;
+    this.isUnfitValue = isUnfitValue;
+  }
+
+  static RpcException ofUnfitValue(String text) {
+    return new RpcException(ErrorCode.MALFORMED_REQUEST.code(), text, null, true);
   }
 
   /**
@@ -40,7 +46,7 @@ public final class RpcException extends RuntimeException {
     }
     return cause instanceof RpcException rpc
         ? rpc
-        : new RpcException(ErrorCode.CRASH.code(), String.valueOf(cause), cause);
+        : new RpcException(ErrorCode.CRASH.code(), String.valueOf(cause), cause, false);
   }
 
   /**
@@ -49,12 +55,17 @@ public final class RpcException extends RuntimeException {
    * ErrorCode#CRASH}.
    */
   public RpcException asBug(String text) {
-    return new RpcException(code, text, new IllegalStateException(text, this));
+    return new RpcException(code, text, new IllegalStateException(text, this), false);
   }
 
   /** Returns the number that appears in the {@code code} field of an error message. */
   public int code() {
     return code;
+  }
+
+  /** Returns whether this node has failed to convert a JSON value to a Java type. */
+  public boolean isUnfitValue() {
+    return isUnfitValue;
   }
 
   /** Returns whether this exception has the given error code. */

@@ -51,7 +51,7 @@ final class ValueReaders {
       } else if (e instanceof IllegalArgumentException unreadableType) {
         throw unreadableType;
       }
-      throw new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+      throw RpcException.ofUnfitValue(String.valueOf(e.getMessage()));
     }
   }
 

@@ -29,9 +29,14 @@ public final class Deferred {
 
   /** Completes a future with the result or the failure of a stage. */
   public static <T> void forward(CompletionStage<T> source, CompletableFuture<T> target) {
-    source.handle(
-        (result, failure) ->
-            failure == null ? target.complete(result) : target.completeExceptionally(failure));
+    source.whenComplete(
+        (result, failure) -> {
+          if (failure == null) {
+            target.complete(result);
+          } else {
+            target.completeExceptionally(failure);
+          }
+        });
   }
 
   /**
@@ -42,7 +47,7 @@ public final class Deferred {
     try {
       step.run();
     } catch (RuntimeException e) {
-      SwallowedErrors.recordFailure(/* stage= */ null, e);
+      SwallowedErrors.record(e);
     }
   }
 }

@@ -287,14 +287,7 @@ public final class KvClient {
    * }</pre>
    */
   public <T> CompletionStage<T> insist(Supplier<CompletionStage<T>> operation) {
-    return repeat(operation, KvClient::reportBugAndRetry);
-  }
-
-  /** No caller sees a failure that is retried, so a bug in the operation would go unnoticed. */
-  private static boolean reportBugAndRetry(RpcException error) {
-    SwallowedErrors.markObserved(error);
-    SwallowedErrors.recordFailure(/* stage= */ null, error);
-    return true;
+    return repeat(operation, error -> true);
   }
 
   /**
@@ -319,11 +312,14 @@ public final class KvClient {
       CompletableFuture<T> result) {
     operation
         .get()
-        .handle(
+        .whenComplete(
             (value, failure) -> {
               if (failure == null) {
-                return result.complete(value);
+                result.complete(value);
+                return;
               }
+              // The attempt's stage may be a plain future, which does not record its failure.
+              SwallowedErrors.record(failure);
               Runnable retry = () -> attempt(operation, isRetryable, nextBackoff(backoff), result);
               failOnException(
                   result,
@@ -334,7 +330,6 @@ public final class KvClient {
                     }
                     scheduler.after(jitter(backoff), () -> failOnException(result, retry));
                   });
-              return false;
             });
   }
 

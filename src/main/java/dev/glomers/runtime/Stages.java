@@ -26,9 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * }</pre>
  *
  * <p>The gathered stage fails as soon as any stage fails, with that stage's failure, which {@link
- * RpcException#from} unwraps. The other stages continue, and the node logs their programming
- * errors. To tolerate a failure, give each stage a fallback with {@link
- * CompletionStage#exceptionally} first.
+ * RpcException#from} unwraps. The other stages continue. To tolerate a failure, give each stage a
+ * fallback with {@link CompletionStage#exceptionally} first.
  */
 public final class Stages {
   private Stages() {}
@@ -80,13 +79,16 @@ public final class Stages {
     }
 
     void await(int index, CompletionStage<? extends T> stage) {
-      stage.handle(
+      stage.whenComplete(
           (result, failure) -> {
             if (failure != null) {
-              return gathered.completeExceptionally(failure);
+              gathered.completeExceptionally(failure);
+              return;
             }
             results.set(index, result);
-            return missingCount.decrementAndGet() == 0 && gathered.complete(results);
+            if (missingCount.decrementAndGet() == 0) {
+              gathered.complete(results);
+            }
           });
     }
   }

@@ -41,9 +41,9 @@
  *
  * <h2>Failures</h2>
  *
- * <p>The node logs the exception of a handler or a timer, and continues. An {@link Error} on the
- * event loop ends the node with status 2, even if a handler's stage or a stage of the runtime has
- * caught that error.
+ * <p>The node continues after an exception in a handler, a timer or a stage's callback, and logs
+ * the first exception of each line. An {@link Error} on the event loop ends the node with status 2,
+ * even if a handler's stage or a stage of the runtime has caught that error.
  *
  * <h2>Outside the API</h2>
  *

@@ -352,7 +352,7 @@ class CounterTest {
 
     node.node().beginExit();
     advanceTime(Duration.ofMillis(50));
-    node.node().logPendingWork();
+    node.node().logExit();
 
     assertThat(sentToStore).singleElement().asString().contains("[5]");
     assertThat(node.drainLog()).singleElement().asString().contains("exits before", "stored");

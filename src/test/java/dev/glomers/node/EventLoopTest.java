@@ -122,6 +122,18 @@ class EventLoopTest {
   }
 
   @Test
+  void repeatedExceptionIsLoggedOnceAndCountedAtTheExit() {
+    Challenge failing = (cluster, on) -> on.request(Ping.class, ping -> Integer.parseInt("x"));
+
+    run(failing, input(INIT, ping(2), ping(3), ping(4)), out, ONE_MINUTE);
+
+    assertThat(log)
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("n1: handler failed: java.lang.NumberFormat"),
+            count -> assertThat(count).contains("3 times in all", "(EventLoopTest.java:"));
+  }
+
+  @Test
   void errorThatACallbackSwallowsEndsTheLoop() {
     Error error = new StackOverflowError();
     Runnable fail =
@@ -469,6 +481,6 @@ class EventLoopTest {
   void failedExitTaskIsLoggedWithItsCauseAndNotAwaited() {
     CompletionStage<?> failed = CompletableFuture.failedStage(new IOException("no space"));
     run((cluster, on) -> on.beforeExit("save", () -> failed), input(INIT), out, ONE_MINUTE);
-    assertThat(log).singleElement().asString().contains("exits before it could save", "no space");
+    assertThat(log).last().asString().contains("exits before it could save", "no space");
   }
 }

@@ -132,7 +132,7 @@ final class FactHints {
               shows(Symptom.LOSS, Symptom.OMISSION),
               "Look at what the node does with the value after it arrives, and at how it builds the"
                   + " reply.");
-      case UNANSWERED, VALUE_LATE, TRAFFIC -> Optional.empty();
+      case THROWN_EXCEPTION, UNANSWERED, VALUE_LATE, TRAFFIC -> Optional.empty();
     };
   }
 

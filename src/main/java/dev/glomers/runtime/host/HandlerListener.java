@@ -15,8 +15,11 @@ public interface HandlerListener {
   /** Reports that a handler's result is not a reply, after the node has replied with an error. */
   void onBug(NodeBug bug);
 
-  /** Reports an unexpected exception of a handler, a timer or a stage's callback. */
+  /** Reports an exception that has failed a handler's reply, or has ended a timer's task. */
   void onException(Throwable exception);
+
+  /** Reports the exception of a stage's callback, which a later stage may handle. */
+  void onCallbackException(Throwable exception);
 
   /**
    * Reports that the node has refused a message although the challenge did not ask it to.

@@ -9,6 +9,7 @@ import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -280,6 +281,9 @@ public final class Messenger implements MessageBus {
           fail(ErrorCode.CRASH.code(), "expected " + MessageType.of(replyType) + ", not " + reply);
         }
       } catch (RuntimeException malformed) {
+        String problem = "a reply does not fit the record " + replyType.getSimpleName();
+        SwallowedErrors.record(
+            new IllegalArgumentException(problem + ": " + malformed.getMessage()));
         // The receiver may have executed the request, so the error code must be an indefinite one.
         fail(ErrorCode.CRASH.code(), malformed.getMessage() + ": " + reply);
       }

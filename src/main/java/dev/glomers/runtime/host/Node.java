@@ -10,23 +10,16 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.Scheduler;
-import dev.glomers.runtime.StorageException.Full;
 import dev.glomers.runtime.host.HandlerRegistry.Handler;
 import dev.glomers.runtime.watchdog.NodeBug;
-import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
-import java.util.WeakHashMap;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -71,10 +64,7 @@ public final class Node {
   private volatile long restartId = Message.NO_ID;
 
   private final AtomicInteger pendingRequestCount = new AtomicInteger();
-
-  /** The exceptions that have been logged. One exception can fail many stages and requests. */
-  private final Set<Throwable> loggedExceptions =
-      Collections.newSetFromMap(Collections.synchronizedMap(new WeakHashMap<>()));
+  private final ExceptionLog exceptions = new ExceptionLog(nodeLog);
 
   /**
    * An incoming message that is being handled.
@@ -146,8 +136,9 @@ public final class Node {
     return pendingRequestCount() > 0 || handlers.hasRunningExitTask();
   }
 
-  /** Logs the work that is lost if the process exits now. */
-  public void logPendingWork() {
+  /** Logs the counts of exceptions, and the work that is lost if the process exits now. */
+  public void logExit() {
+    exceptions.logCounts();
     if (pendingRequestCount() > 0) {
       log("exits before it has finished handling " + pendingRequestCount() + " of its messages");
     }
@@ -340,32 +331,31 @@ public final class Node {
       // The text of a NodeBug consists of whole sentences, which already name the line.
       log("handler failed: " + text + " The message: " + request.message().excerpt());
     } else if (bug != null) {
-      logOnce(bug, "handler failed: " + text, ": " + request.message().excerpt());
+      exceptions.add("handler", bug, text, ": " + request.message().excerpt());
+      if (listener != null) {
+        listener.onException(bug);
+      }
     } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
       log(text + ": " + request.message().excerpt());
     }
   }
 
-  /**
-   * Logs an exception that the challenge has not handled. The watchdog reports its own findings, a
-   * full disk and a timeout are ordinary outcomes, and a cancellation is intended.
-   *
-   * @param source the kind of code that has thrown, such as "timer"
-   */
-  public void logUnhandled(String source, Throwable e) {
-    boolean isOrdinary =
-        e instanceof Full || e instanceof TimeoutException || e instanceof CancellationException;
-    if (!isOrdinary && !(e instanceof NodeBug)) {
-      logOnce(e, source + " failed: " + e, "");
+  /** Reports the exception that has ended a timer's task. */
+  public void onTimerException(RuntimeException exception) {
+    if (!ExceptionLog.isSilent(exception)) {
+      exceptions.add("timer", exception, exception.toString(), "");
+      if (listener != null) {
+        listener.onException(exception);
+      }
     }
   }
 
-  /** Logs an exception's lines between two texts, unless the exception has been logged before. */
-  private void logOnce(Throwable exception, String before, String after) {
-    if (loggedExceptions.add(exception)) {
-      log(before + NodeStack.of(exception).atUserLines() + after);
+  /** Reports a callback's exception, unless it has already failed a handler or another stage. */
+  public void onCallbackException(Throwable exception) {
+    if (!ExceptionLog.isSilent(exception) && !exceptions.contains(exception)) {
+      exceptions.add("callback", exception, exception.toString(), "");
       if (listener != null) {
-        listener.onException(exception);
+        listener.onCallbackException(exception);
       }
     }
   }

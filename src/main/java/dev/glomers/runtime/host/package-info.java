@@ -5,7 +5,7 @@
  * <ul>
  *   <li>{@link Node} dispatches incoming messages to the handlers in its {@link HandlerRegistry},
  *       and reports to the simulator's {@link HandlerListener}. {@link WrongResults} describes a
- *       handler's result that is no reply.
+ *       handler's result that is no reply, and {@link ExceptionLog} keeps the log short.
  *   <li>{@link Messenger} implements {@code MessageBus} on a {@link Transport}, and sends no reply
  *       after its {@link ReplyDeadline}. That deadline is stricter after a {@link Restart}.
  *   <li>{@link TimeoutEstimator} and {@link RequestAgeEstimator} estimate the network's delays.

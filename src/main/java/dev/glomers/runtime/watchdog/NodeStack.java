@@ -125,7 +125,12 @@ public record NodeStack(List<StackTraceElement> frames) {
   }
 
   private static boolean isIn(List<String> prefixes, StackTraceElement frame) {
-    return prefixes.stream().anyMatch(frame.getClassName()::startsWith);
+    for (String prefix : prefixes) {
+      if (frame.getClassName().startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Formats a frame without its class loader and module, which depend on how the JVM started. */

@@ -6,6 +6,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * loop. They behave as usual on a completed future, and on any other thread.
  *
  * <p>The runtime hands out futures of this class, and all stages derived from them inherit it. An
- * {@link Error} in one of their callbacks {@linkplain SwallowedErrors ends the node}. Any other
- * exception is logged if it reaches a stage that passes it to no other stage.
+ * {@link Error} or an exception in one of their callbacks goes to {@link SwallowedErrors}.
  */
-public final class NonBlockingFuture<T> extends SwallowedErrors.WatchedStage<T> {
+public final class NonBlockingFuture<T> extends CompletableFuture<T> {
   /** Returns a completed stage whose derived stages refuse to block the event loop. */
   public static CompletionStage<Void> done() {
     CompletableFuture<@Nullable Void> future = new NonBlockingFuture<>();
@@ -28,30 +29,34 @@ public final class NonBlockingFuture<T> extends SwallowedErrors.WatchedStage<T> 
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    hasDependent = true;
     NonBlockingFuture<U> derived = new NonBlockingFuture<>();
     SwallowedErrors.watch(derived);
     return derived;
   }
 
   @Override
-  public <U> CompletableFuture<U> thenCompose(
-      Function<? super T, ? extends CompletionStage<U>> fn) {
-    return super.thenCompose(fn.andThen(NonBlockingFuture::markComposed));
+  public <U> CompletableFuture<U> thenApply(Function<? super T, ? extends U> callback) {
+    CallbackSite site = CallbackSite.of(callback);
+    return super.thenApply(value -> site.call(() -> callback.apply(value)));
   }
 
   @Override
-  public CompletableFuture<T> exceptionallyCompose(
-      Function<Throwable, ? extends CompletionStage<T>> fn) {
-    return super.exceptionallyCompose(fn.andThen(NonBlockingFuture::markComposed));
+  public CompletableFuture<Void> thenAccept(Consumer<? super T> callback) {
+    CallbackSite site = CallbackSite.of(callback);
+    return super.thenAccept(
+        value ->
+            site.call(
+                () -> {
+                  callback.accept(value);
+                  return null;
+                }));
   }
 
-  /** The stage that a callback returns gains a dependent without {@link #newIncompleteFuture}. */
-  private static <U> CompletionStage<U> markComposed(CompletionStage<U> stage) {
-    if (stage instanceof NonBlockingFuture<U> future) {
-      future.hasDependent = true;
-    }
-    return stage;
+  @Override
+  public <U, V> CompletableFuture<V> thenCombine(
+      CompletionStage<? extends U> other, BiFunction<? super T, ? super U, ? extends V> callback) {
+    CallbackSite site = CallbackSite.of(callback);
+    return super.thenCombine(other, (left, right) -> site.call(() -> callback.apply(left, right)));
   }
 
   @Override
@@ -61,7 +66,6 @@ public final class NonBlockingFuture<T> extends SwallowedErrors.WatchedStage<T> 
           if (failure == null) {
             action.accept(result, null);
           } else {
-            SwallowedErrors.markObserved(failure);
             // The derived stage keeps the failure, so the action's exception needs its own stage.
             done().thenRun(() -> action.accept(result, failure));
           }
@@ -70,10 +74,9 @@ public final class NonBlockingFuture<T> extends SwallowedErrors.WatchedStage<T> 
 
   @Override
   public boolean completeExceptionally(Throwable failure) {
-    if (isDone() || (!hasDependent && getNumberOfDependents() > 0)) {
-      SwallowedErrors.markObserved(failure);
+    if (!isDone()) {
+      SwallowedErrors.record(failure);
     }
-    SwallowedErrors.recordFailure(isDone() ? null : this, failure);
     return super.completeExceptionally(failure);
   }
 

@@ -2,65 +2,36 @@ package dev.glomers.runtime.watchdog;
 
 import dev.glomers.protocol.RpcException;
 import java.util.ArrayList;
-import java.util.ConcurrentModificationException;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the errors and exceptions that stages have caught. A {@link CompletableFuture} catches
- * whatever its callbacks throw.
+ * Collects what callbacks throw, which a {@link CompletableFuture} would otherwise swallow.
  *
  * <ul>
+ *   <li>An exception is recorded for the node's log, whether or not a later stage handles it.
  *   <li>An {@link Error} ends the node. After a full heap, a node would otherwise continue with
  *       half of a change, or wait for ever.
- *   <li>An exception is unhandled if it has failed a stage that has no dependent at the end of that
- *       event, like an unhandled rejection in JavaScript. An {@link RpcException} is an ordinary
- *       outcome, and never counts.
- *   <li>If a plain future, {@code whenComplete} or a retry has received an exception, the challenge
- *       may have handled it out of sight. The exception then counts only if it is a {@linkplain
- *       #PROGRAMMING_ERRORS programming error}, which nobody throws on purpose.
  * </ul>
  *
  * <p>Each event loop has one instance, which its {@link Watchdog} holds.
  */
 public final class SwallowedErrors {
-  private static final List<Class<?>> PROGRAMMING_ERRORS =
-      List.of(
-          NullPointerException.class,
-          ClassCastException.class,
-          IndexOutOfBoundsException.class,
-          ArithmeticException.class,
-          NoSuchElementException.class,
-          ConcurrentModificationException.class,
-          UnsupportedOperationException.class);
-
   private static final ThreadLocal<@Nullable SwallowedErrors> OF_THREAD = new ThreadLocal<>();
 
   /** The instance that this one has replaced on its thread, if one simulation runs in another. */
   private final @Nullable SwallowedErrors outer = OF_THREAD.get();
 
   /** The stages that the current event has derived from other stages. */
-  private final List<WatchedStage<?>> newStages = new ArrayList<>();
+  private final List<CompletableFuture<?>> newStages = new ArrayList<>();
 
   /** The exceptions of the current event, each once for every stage that it has failed. */
-  private final List<Failure> failures = new ArrayList<>();
-
-  /** The exceptions of the current event that the challenge may have handled out of sight. */
-  private final List<Throwable> excused = new ArrayList<>();
+  private final List<Throwable> exceptions = new ArrayList<>();
 
   /** The first error that a stage has caught during the current event. */
   private @Nullable Error error;
-
-  /** A stage that keeps track of its dependents even after it has completed. */
-  static class WatchedStage<T> extends CompletableFuture<T> {
-    /** Whether another stage receives this stage's outcome, and so takes over its failure. */
-    boolean hasDependent;
-  }
-
-  private record Failure(@Nullable WatchedStage<?> stage, Throwable exception) {}
 
   SwallowedErrors() {}
 
@@ -74,10 +45,10 @@ public final class SwallowedErrors {
   }
 
   /** Watches a stage that has just been created to receive the outcome of a callback. */
-  static void watch(WatchedStage<?> stage) {
+  static void watch(CompletableFuture<?> stage) {
     SwallowedErrors ofLoop = OF_THREAD.get();
     if (ofLoop == null) {
-      reportWhenFailed(stage);
+      recordWhenFailed(stage);
     } else {
       // If the callback runs at once, the new stage gets its outcome without notifying anyone. The
       // stage is therefore examined at the end of the event.
@@ -85,44 +56,26 @@ public final class SwallowedErrors {
     }
   }
 
-  private static void reportWhenFailed(WatchedStage<?> stage) {
-    boolean feedsPlainFuture = !stage.hasDependent && stage.getNumberOfDependents() > 0;
+  private static void recordWhenFailed(CompletableFuture<?> stage) {
     // The result of allOf is a plain future, so this callback is not watched in turn.
     var unused =
         CompletableFuture.allOf(stage)
             .exceptionally(
                 failure -> {
-                  if (feedsPlainFuture) {
-                    markObserved(failure);
-                  }
-                  recordFailure(stage, failure);
+                  record(failure);
                   return null;
                 });
   }
 
-  /**
-   * Records a failure for the end of the current event.
-   *
-   * @param stage the stage that has failed, or null if no stage receives the failure
-   */
-  public static void recordFailure(@Nullable WatchedStage<?> stage, Throwable failure) {
-    Throwable bug = RpcException.from(failure).getCause();
+  /** Records a stage's failure, unless it is a request's timeout or an error reply. */
+  public static void record(Throwable failure) {
+    RpcException unwrapped = RpcException.from(failure);
+    Throwable thrown = unwrapped.isUnfitValue() ? unwrapped : unwrapped.getCause();
     SwallowedErrors ofLoop = OF_THREAD.get();
-    if (bug instanceof Error caught) {
+    if (thrown instanceof Error caught) {
       report(caught);
-    } else if (bug != null && ofLoop != null) {
-      ofLoop.failures.add(new Failure(stage, bug));
-    }
-  }
-
-  /** Notes that the challenge may have handled or intended a failure of the current event. */
-  public static void markObserved(Throwable failure) {
-    Throwable exception = RpcException.from(failure).getCause();
-    SwallowedErrors ofLoop = OF_THREAD.get();
-    if (ofLoop != null
-        && exception != null
-        && PROGRAMMING_ERRORS.stream().noneMatch(type -> type.isInstance(exception))) {
-      ofLoop.excused.add(exception);
+    } else if (thrown != null && ofLoop != null) {
+      ofLoop.exceptions.add(thrown);
     }
   }
 
@@ -144,30 +97,22 @@ public final class SwallowedErrors {
   }
 
   /**
-   * Passes on the event's unhandled exceptions, and throws the error that a stage has caught, if
-   * any. This must be the last step of each event.
-   *
-   * @param onUnhandled receives an exception once for each chain of stages that has not handled it
+   * Passes on the event's exceptions, and throws the error that a stage has caught, if any. This
+   * must be the last step of each event.
    */
-  public static void endEvent(Consumer<Throwable> onUnhandled) {
+  public static void endEvent(Consumer<Throwable> onException) {
     SwallowedErrors ofLoop = OF_THREAD.get();
     if (ofLoop == null) {
       return;
     }
-    for (WatchedStage<?> stage : ofLoop.newStages) {
+    for (CompletableFuture<?> stage : ofLoop.newStages) {
       if (!stage.isDone() || stage.isCompletedExceptionally()) {
-        reportWhenFailed(stage);
+        recordWhenFailed(stage);
       }
     }
     ofLoop.newStages.clear();
-    for (Failure failure : ofLoop.failures) {
-      boolean isPassedOn = failure.stage() != null && failure.stage().hasDependent;
-      if (!isPassedOn && !ofLoop.excused.contains(failure.exception())) {
-        onUnhandled.accept(failure.exception());
-      }
-    }
-    ofLoop.failures.clear();
-    ofLoop.excused.clear();
+    ofLoop.exceptions.forEach(onException);
+    ofLoop.exceptions.clear();
     Error caught = ofLoop.error;
     ofLoop.error = null;
     if (caught != null) {

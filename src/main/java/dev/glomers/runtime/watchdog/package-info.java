@@ -6,7 +6,7 @@
  *   <li>{@link Watchdog} finds an event that does not end. The workbench adds {@code StallMonitor},
  *       which samples the watchdogs of all simulations.
  *   <li>{@link NonBlockingFuture} refuses a wait on the event loop, and {@link SwallowedErrors}
- *       reports an error or an unhandled exception that a stage has caught.
+ *       collects the errors and exceptions that stages have caught.
  *   <li>A {@link NodeBug} is the finding, and {@link NodeStack} locates it in the user's code.
  * </ul>
  */

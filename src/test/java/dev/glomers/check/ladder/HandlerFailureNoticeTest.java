@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.NodeFactory;
+import dev.glomers.workload.CitedNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -90,11 +91,31 @@ class HandlerFailureNoticeTest {
   }
 
   @Test
+  void exceptionOfACallbackIsCountedButIsNoWeakness() throws IOException {
+    PartResult.Passed passed = (PartResult.Passed) checkEcho(CitedNodes::recoverFromCallback);
+
+    assertThat(passed.isWeak()).isFalse();
+    assertThat(passed.caveats())
+        .singleElement()
+        .asString()
+        .matches("a callback threw [\\d,]+ times at \\S+CitedNodes.java:\\d+\\): \\S+NoSuchElem.*");
+    assertThat(stderr.toString(UTF_8)).doesNotContain("NoSuchElementException");
+  }
+
+  @Test
+  void exceptionThatFailsAReplyInALaterEventIsOneWeakness() throws IOException {
+    PartResult.Passed passed = (PartResult.Passed) checkEcho(CitedNodes::failOwnRequestLate);
+
+    assertThat(passed.isWeak()).isTrue();
+    assertThat(passed.caveats()).singleElement().asString().startsWith("a handler failed");
+  }
+
+  @Test
   void failedRunLeavesTheFailureToTheReport() throws IOException {
     PartResult result =
         checkEcho(node -> (cluster, on) -> on.request(EchoBody.class, request -> throwBug("bug")));
 
-    assertThat(((PartResult.Failed) result).handlerFailures()).hasSize(1);
+    assertThat(((PartResult.Failed) result).exceptions()).hasSize(1);
     assertThat(notices()).isEmpty();
   }
 }

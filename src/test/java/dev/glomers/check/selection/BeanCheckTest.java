@@ -116,7 +116,7 @@ class BeanCheckTest {
     starter.writeEcho(
         "", "if (request != null) throw new RpcException(ErrorCode.MALFORMED_REQUEST, \"no\");");
 
-    assertThat(((PartResult.Failed) check()).handlerFailures()).isEmpty();
+    assertThat(((PartResult.Failed) check()).exceptions()).isEmpty();
   }
 
   @Test

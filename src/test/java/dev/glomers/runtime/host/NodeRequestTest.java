@@ -107,12 +107,10 @@ class NodeRequestTest {
             errorReply(5, 13, "java.lang.IllegalStateException: bug"),
             errorReply(6, 13, "java.lang.IllegalStateException: bug"));
     assertThat(node.drainLog())
-        .hasSize(2)
-        .allSatisfy(
-            line ->
-                assertThat(line)
-                    .startsWith("n1: handler failed: java.lang.IllegalStateException: bug at ")
-                    .hasLineCount(1));
+        .singleElement()
+        .asString()
+        .startsWith("n1: handler failed: java.lang.IllegalStateException: bug at ")
+        .hasLineCount(1);
   }
 
   @Test

@@ -119,6 +119,16 @@ class OriginTrackerTest {
   }
 
   @Test
+  void exceptionOfACallbackIsAFactWithItsLineButIsNotCalledUncaught() {
+    Explanation explanation = explain(CitedNodes::throwInCallback);
+
+    Fact fact = explanation.facts().get(0);
+    assertThat(fact.sentence()).contains("A callback of n0 threw", "IndexOutOfBoundsException");
+    assertThat(fact.quotation().get(0)).contains("throwInCallback", "(CitedNodes.java:");
+    assertThat(explanation.hint()).doesNotContain("uncaught");
+  }
+
+  @Test
   void exceptionOfAHandlerIsAFactAndItsErrorReplyCitesTheThrow() {
     Origin error = record(CitedNodes::alwaysThrow).originsOf("error").get(0);
     assertThat(labels(error.stack())).containsExactly("throw");

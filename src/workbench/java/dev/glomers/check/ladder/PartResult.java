@@ -61,12 +61,12 @@ public sealed interface PartResult {
   /**
    * The nodes have broken a rule of the challenge, or have exceeded one of its limits.
    *
-   * @param handlerFailures a sentence for each distinct failure of a bean's handler that the
-   *     finding does not show
+   * @param exceptions a sentence for each place at which a bean has thrown, and that the finding
+   *     does not show
    * @param doubt is present if the failure counts only if a native build fails too
    */
   record Failed(
-      Finding failure, List<String> handlerFailures, Figures figures, Optional<PlatformDoubt> doubt)
+      Finding failure, List<String> exceptions, Figures figures, Optional<PlatformDoubt> doubt)
       implements PartResult {
     @Override
     public Verdict verdict() {

@@ -31,7 +31,7 @@ final class ResultBuilder {
   private final TrialRunner runner;
   private final Ladder ladder;
   private final FailureExplainer explainer;
-  private final HandlerFailures handlerFailures = new HandlerFailures();
+  private final BeanExceptions exceptions;
   private final FailedRequests failedRequests = new FailedRequests();
   private final List<Outcome> harderFailures = new ArrayList<>();
 
@@ -48,6 +48,7 @@ final class ResultBuilder {
     this.runner = runner;
     this.explainer = explainer;
     ladder = runner.ladder();
+    exceptions = new BeanExceptions(/* countsAll= */ runner.isSimulated());
   }
 
   PartResult toFailure(Outcome failure) {
@@ -64,7 +65,7 @@ final class ResultBuilder {
     Finding finding = explainer.explain(failure, summary);
     return new Failed(
         finding,
-        handlerFailures.describeExcept(finding.report().explanation().facts()),
+        exceptions.describeExcept(finding.report().explanation().facts()),
         figures,
         PlatformDoubt.about(failure, runner));
   }
@@ -100,15 +101,14 @@ final class ResultBuilder {
             "another weakness is %s: %s".formatted(weakness.kind(), weakness.evidence().summary()));
       }
     }
-    List<String> failures = handlerFailures.describe();
-    caveats.addAll(failures);
+    caveats.addAll(exceptions.describe());
     caveats.addAll(failedRequests.describe());
     return new Passed(
         Verdict.worstOf(official.stream().map(Outcome::verdict)),
         runner.isSimulated(),
         basis,
         official.get(0).run().measured(),
-        /* isWeak= */ finding.isPresent() || !failures.isEmpty(),
+        /* isWeak= */ finding.isPresent() || exceptions.hasWeakness(),
         List.copyOf(caveats),
         finding);
   }
@@ -187,7 +187,7 @@ final class ResultBuilder {
     }
     failedRequests.count(outcome);
     if (runner.runsBeans()) {
-      handlerFailures.count(outcome.transcript());
+      exceptions.count(outcome.transcript());
       // A failed run usually ends the part, whose report then names the handlers' failures.
       if (!outcome.hasFailed()) {
         warnOfFirstHandlerFailure();
@@ -197,11 +197,10 @@ final class ResultBuilder {
 
   /** Warns early, because nodes that retry a failing request make the remaining tests slow. */
   private void warnOfFirstHandlerFailure() {
-    List<String> failures = handlerFailures.describe();
-    if (!hasWarnedOfHandlerFailure && !failures.isEmpty()) {
+    if (!hasWarnedOfHandlerFailure && exceptions.hasWeakness()) {
       hasWarnedOfHandlerFailure = true;
-      Notice.print(
-          "%s: in the tests so far, %s".formatted(part, Layout.printable(failures.get(0))));
+      String first = exceptions.describe().get(0);
+      Notice.print("%s: in the tests so far, %s".formatted(part, Layout.printable(first)));
     }
   }
 

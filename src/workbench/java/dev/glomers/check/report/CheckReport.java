@@ -127,7 +127,7 @@ public record CheckReport(Console out, CheckResult result) {
     if (status.result().explained() instanceof Untested untested) {
       out.printSection(untested.buildOutput());
     } else if (status.result() instanceof Failed failed) {
-      failed.handlerFailures().forEach(text -> out.printParagraph("In these tests, " + text));
+      failed.exceptions().forEach(text -> out.printParagraph("In these tests, " + text));
     }
     List<String> verdict = Layout.current().paragraph("", StatusText.describe(status));
     List<String> others = status.otherPrograms();

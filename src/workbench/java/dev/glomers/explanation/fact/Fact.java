@@ -23,6 +23,9 @@ public record Fact(
     /** A node wrote an exception or a panic to its stderr, and kept running. */
     LOGGED_ERROR,
 
+    /** A bean threw an exception, which a later stage may have handled. */
+    THROWN_EXCEPTION,
+
     /** A reply has an {@code in_reply_to} that names no request of its receiver. */
     MISADDRESSED_REPLY,
 

@@ -1,5 +1,7 @@
 package dev.glomers.explanation.fact;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.glomers.explanation.fact.Fact.Kind;
 import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the facts about requests that got no reply, or an error, or a misaddressed reply. */
@@ -32,6 +35,7 @@ final class ReplyFacts {
 
   Stream<Fact> findAll() {
     List<Optional<Fact>> facts = new ArrayList<>(findLoggedErrors());
+    facts.addAll(findThrownExceptions());
     if (focus.isFullyRecorded()) {
       facts.add(findMisaddressedReply());
     }
@@ -60,11 +64,32 @@ final class ReplyFacts {
         .toList();
   }
 
-  /** Marks the last message before the error that the node did not answer with a success. */
   private Optional<Fact> describeLoggedError(Transcript.LogEntry error) {
+    return describe(Kind.LOGGED_ERROR, error.node() + " wrote to its stderr", error);
+  }
+
+  /** Finds the first exception of each place that {@link #findLoggedErrors} does not know. */
+  private List<Optional<Fact>> findThrownExceptions() {
+    Set<String> failedPlaces =
+        focus.run().transcript().errors().stream().map(Transcript.LogEntry::place).collect(toSet());
+    return focus.run().transcript().exceptions().values().stream()
+        .filter(tally -> tally.first().timeNanos() <= focus.endNanos())
+        .filter(tally -> !failedPlaces.contains(tally.first().place()))
+        .limit(MAX_LOGGED_ERRORS)
+        .map(this::describeThrownException)
+        .toList();
+  }
+
+  private Optional<Fact> describeThrownException(Transcript.Tally tally) {
+    String event = "A %s of %s threw".formatted(tally.source(), tally.first().node());
+    return describe(Kind.THROWN_EXCEPTION, event, tally.first());
+  }
+
+  /** Marks the last message before the error that the node did not answer with a success. */
+  private Optional<Fact> describe(Kind kind, String event, Transcript.LogEntry error) {
     String sentence =
-        "%s wrote to its stderr at %s, after this message: %s"
-            .formatted(error.node(), Phrases.time(error.timeNanos()), error.text());
+        "%s at %s, after this message: %s"
+            .formatted(event, Phrases.time(error.timeNanos()), error.text());
     return focus.run().messages().stream()
         .filter(
             message ->
@@ -74,7 +99,7 @@ final class ReplyFacts {
                     (RecordedMessage message) -> message.reply().isEmpty() || message.wasRefused())
                 .thenComparingLong(RecordedMessage::arrivedNanos)
                 .thenComparingLong(RecordedMessage::id))
-        .map(last -> Fact.of(Kind.LOGGED_ERROR, sentence, last).quoting(error.frames()));
+        .map(last -> Fact.of(kind, sentence, last).quoting(error.frames()));
   }
 
   /** Finds a reply of a node that answers no request, while some request stays unanswered. */

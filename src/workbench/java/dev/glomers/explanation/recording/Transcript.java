@@ -12,6 +12,7 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,17 @@ public final class Transcript implements Trace {
     }
   }
 
+  /**
+   * The first exception of one place, and the number of all exceptions of that place.
+   *
+   * @param source is "handler", "timer" or "callback"
+   */
+  public record Tally(String source, LogEntry first, long count) {
+    public Tally plus(Tally later) {
+      return new Tally(source, first, count + later.count);
+    }
+  }
+
   /** The recorded messages. The index of each is its {@linkplain RecordedMessage#id ID}. */
   private final List<RecordedMessage> messages = new ArrayList<>();
 
@@ -67,6 +79,7 @@ public final class Transcript implements Trace {
   private final List<Preemption> preemptions = new ArrayList<>();
   private final List<LogEntry> log = new ArrayList<>();
   private final List<LogEntry> errors = new ArrayList<>();
+  private final Map<String, Tally> exceptions = new LinkedHashMap<>();
   private final Map<String, ThreadDump> threadDumps = new TreeMap<>();
 
   /** For each node, the origin of its first output that did not become a message. */
@@ -249,6 +262,14 @@ public final class Transcript implements Trace {
   }
 
   @Override
+  public void threw(long timeNanos, String node, String source, String error, List<String> frames) {
+    LogEntry exception = new LogEntry(timeNanos, node, error, frames);
+    // Without a frame, only the exception's type is the same for all data.
+    String place = frames.isEmpty() ? error.split(":", 2)[0] : exception.place();
+    exceptions.merge(place, new Tally(source, exception, 1), Tally::plus);
+  }
+
+  @Override
   public void dumpedThreads(long timeNanos, String node, ThreadDump dump) {
     threadDumps.put(node, dump);
   }
@@ -292,6 +313,11 @@ public final class Transcript implements Trace {
 
   public List<LogEntry> errors() {
     return errors;
+  }
+
+  /** Returns the exceptions that {@link Trace#threw} has reported, by their place. */
+  public Map<String, Tally> exceptions() {
+    return exceptions;
   }
 
   public Map<String, ThreadDump> threadDumps() {

@@ -1,6 +1,7 @@
 package dev.glomers.guest.process;
 
 import dev.glomers.guest.ProgramNode;
+import dev.glomers.guest.Quotes;
 import dev.glomers.guest.StderrBuffer;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.process.ProcessLanguage.ThreadDumpParser;
@@ -160,6 +161,12 @@ final class ProcessNode extends ProgramNode {
       System.err.println(World.labelLine(id(), line));
     }
     stderrTail.add(line);
+    LoggedException.parse(line).ifPresent(thrown -> world.clock().post(() -> trace(thrown)));
+  }
+
+  private void trace(LoggedException thrown) {
+    String error = Quotes.abbreviate(thrown.error());
+    world.trace().threw(world.nowNanos(), id(), thrown.source(), error, thrown.frames());
   }
 
   private void checkForExitAfter(Duration gracePeriod, Incarnation incarnation) {

@@ -204,6 +204,15 @@ public interface Trace {
    */
   default void raised(long timeNanos, String node, String error, List<String> frames) {}
 
+  /**
+   * Reports an exception of a bean that changes no verdict: any exception of a callback, which a
+   * later stage may have handled, or one that a real process has logged.
+   *
+   * @param source is "handler", "timer" or "callback". {@link #raised} has the other parameters.
+   */
+  default void threw(
+      long timeNanos, String node, String source, String error, List<String> frames) {}
+
   /** Reports what the threads of a node's process were doing at the end of a failed run. */
   default void dumpedThreads(long timeNanos, String node, ThreadDump dump) {}
 

@@ -358,7 +358,7 @@ public final class SimulatedNode extends ServerNode {
     private void runUnlessFatal(Runnable event) {
       try {
         event.run();
-        SwallowedErrors.endEvent(e -> runtime().logUnhandled("callback", e));
+        SwallowedErrors.endEvent(e -> runtime().onCallbackException(e));
       } catch (ApplyError stop) {
         onBug(stop.bug());
       } catch (StackOverflowError | LinkageError | AssertionError fatal) {
@@ -410,6 +410,11 @@ public final class SimulatedNode extends ServerNode {
       if (isOnEventLoop()) {
         world.trace().raised(nowNanos(), id(), exception.toString(), framesOf(exception));
       }
+    }
+
+    @Override
+    public void onCallbackException(Throwable exception) {
+      world.trace().threw(nowNanos(), id(), "callback", exception.toString(), framesOf(exception));
     }
 
     private List<String> framesOf(Throwable site) {
@@ -501,7 +506,7 @@ public final class SimulatedNode extends ServerNode {
         try {
           task.run();
         } catch (RuntimeException e) {
-          runtime().logUnhandled("timer", e);
+          runtime().onTimerException(e);
         }
       }
 

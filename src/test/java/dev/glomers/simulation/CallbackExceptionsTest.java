@@ -6,12 +6,17 @@ import static org.junit.jupiter.api.Named.named;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Stages;
+import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -24,10 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a node logs each unhandled exception of a callback once, and no other failure. */
-class UnhandledExceptionsTest {
+/** Tests that a node logs what a callback throws, handled or not, and no ordinary failure. */
+class CallbackExceptionsTest {
   private static final String BUG = "java.lang.NullPointerException: planted";
-  private static final String LINE = "UnhandledExceptionsTest.fail(UnhandledExceptionsTest.java:";
+  private static final String LINE = "CallbackExceptionsTest.fail(CallbackExceptionsTest.java:";
 
   record Generate() {}
 
@@ -36,6 +41,10 @@ class UnhandledExceptionsTest {
   record Ts() {}
 
   record TsOk(long ts) {}
+
+  interface Misspelled {
+    record TsOk(long time) {}
+  }
 
   /** Provides a handler with stages that complete in later events. */
   private record Calls(Collaborators node) {
@@ -47,15 +56,18 @@ class UnhandledExceptionsTest {
       return node.bus().request("n1", new Ts(), TsOk.class);
     }
 
+    CompletionStage<Optional<Long>> missing() {
+      return node.store("lin-kv").read("missing", Long.class);
+    }
+
     CompletionStage<TsOk> bug() {
       return ok().thenApply(reply -> fail());
     }
 
-    /** Fails with an exception that a correct node may use to ask for a retry. */
-    CompletionStage<TsOk> conflict() {
+    CompletionStage<TsOk> failingWith(RuntimeException exception) {
       return ok().thenApply(
               reply -> {
-                throw new IllegalStateException("conflict");
+                throw exception;
               });
     }
 
@@ -75,6 +87,10 @@ class UnhandledExceptionsTest {
     throw new NullPointerException("planted");
   }
 
+  private static CompletionStage<TsOk> plainBug() {
+    return CompletableFuture.completedFuture(0).thenApply(unused -> fail());
+  }
+
   private static TsOk refuse(Throwable ignored) {
     throw new RpcException(ErrorCode.ABORT, "refused");
   }
@@ -91,7 +107,8 @@ class UnhandledExceptionsTest {
     return named(name, code);
   }
 
-  static Stream<Named<Consumer<Calls>>> unhandled() {
+  static Stream<Named<Consumer<Calls>>> throwing() {
+    Function<Throwable, TsOk> fallback = failure -> new TsOk(0);
     return Stream.of(
         code("thenRun", calls -> calls.ok().thenRun(() -> fail())),
         code("chain", calls -> calls.bug().thenCompose(reply -> calls.ok()).thenRun(() -> {})),
@@ -99,7 +116,7 @@ class UnhandledExceptionsTest {
         code("complete stage", calls -> NonBlockingFuture.done().thenRun(() -> fail())),
         code("whenComplete", calls -> calls.ok().whenComplete((reply, failure) -> fail())),
         code("only observed", calls -> calls.bug().whenComplete((reply, failure) -> {})),
-        code("rethrown", calls -> calls.bug().exceptionally(UnhandledExceptionsTest::rethrow)),
+        code("rethrown", calls -> calls.bug().exceptionally(CallbackExceptionsTest::rethrow)),
         code(
             "passed on", calls -> calls.bug().exceptionallyCompose(CompletableFuture::failedStage)),
         code("timeout, handle", calls -> calls.timeout().handle((reply, failure) -> fail())),
@@ -114,6 +131,20 @@ class UnhandledExceptionsTest {
             calls ->
                 Stages.all(List.of(calls.timeout(), calls.timeout().handle((a, b) -> fail())))),
         code("allOf", calls -> allOf(calls.ok(), calls.bug())),
+        code("exceptionally", calls -> calls.bug().thenApply(ok -> ok).exceptionally(fallback)),
+        code("retry", calls -> calls.bug().exceptionallyCompose(failure -> calls.ok())),
+        code("refusal", calls -> calls.bug().exceptionally(CallbackExceptionsTest::refuse)),
+        code(
+            "thenCombine",
+            calls -> calls.ok().thenCombine(calls.bug(), (a, b) -> a).exceptionally(fallback)),
+        code("executor", calls -> calls.ok().thenRunAsync(() -> fail(), Runnable::run)),
+        code(
+            "delay",
+            calls -> calls.node().scheduler().delay(Duration.ofSeconds(1)).thenRun(() -> fail())),
+        code("plain future", calls -> calls.ok().thenCompose(ok -> plainBug())),
+        code(
+            "insist on a plain future",
+            calls -> calls.node().store("lin-kv").insist(() -> plainBug())),
         code("timer", calls -> calls.node().scheduler().after(Duration.ZERO, () -> fail())),
         code(
             "fork",
@@ -125,40 +156,17 @@ class UnhandledExceptionsTest {
   }
 
   static Stream<Named<Consumer<Calls>>> silent() {
-    Function<Throwable, TsOk> fallback = failure -> new TsOk(0);
     return Stream.of(
         code("ignored timeout", calls -> calls.timeout().thenRun(() -> fail())),
         code(
             "rethrown timeout",
-            calls -> calls.timeout().exceptionally(UnhandledExceptionsTest::rethrow)),
-        code("exceptionally", calls -> calls.bug().thenApply(ok -> ok).exceptionally(fallback)),
-        code("observed", calls -> calls.bug().whenComplete((a, b) -> {}).exceptionally(fallback)),
-        code("retry", calls -> calls.bug().exceptionallyCompose(failure -> calls.ok())),
-        code("refusal", calls -> calls.bug().exceptionally(UnhandledExceptionsTest::refuse)),
+            calls -> calls.timeout().exceptionally(CallbackExceptionsTest::rethrow)),
+        code("refusal", calls -> calls.timeout().exceptionally(CallbackExceptionsTest::refuse)),
+        code("error reply", calls -> calls.node().store("lin-kv").cas("k", 1, 2).thenRun(() -> {})),
         code(
-            "inner stage",
-            calls -> calls.ok().thenCompose(ok -> calls.bug()).exceptionally(fallback)),
-        code(
-            "failed retry",
-            calls ->
-                calls.timeout().exceptionallyCompose(e -> calls.bug()).exceptionally(fallback)),
-        code(
-            "complete stage",
-            calls ->
-                NonBlockingFuture.done().<TsOk>thenApply(ok -> fail()).exceptionally(fallback)),
-        code("repeat", calls -> calls.withoutRetry(calls.bug()).exceptionally(fallback)),
-        code("Stages.all", calls -> Stages.all(List.of(calls.bug())).handle((ok, failure) -> 0)),
-        code("retry by whenComplete", calls -> calls.conflict().whenComplete((ok, error) -> {})),
-        code("allOf", calls -> allOf(calls.ok(), calls.conflict()).exceptionally(error -> null)),
-        code(
-            "thenCombine",
-            calls -> calls.ok().thenCombine(calls.conflict(), (a, b) -> a).exceptionally(fallback)),
-        code(
-            "chain from a plain future",
-            calls ->
-                CompletableFuture.completedFuture(0)
-                    .thenCompose(unused -> calls.conflict())
-                    .exceptionally(fallback)),
+            "own error 12",
+            calls -> calls.failingWith(new RpcException(ErrorCode.MALFORMED_REQUEST, "refused"))),
+        code("full disk", calls -> calls.failingWith(new StorageException.Full("full"))),
         code(
             "own timeout",
             calls ->
@@ -176,7 +184,6 @@ class UnhandledExceptionsTest {
   static Stream<Named<Function<Calls, CompletionStage<?>>>> returned() {
     return Stream.of(
         named("stage", Calls::bug),
-        named("allOf, which fails later", calls -> allOf(calls.bug(), calls.timeout())),
         named(
             "fork",
             calls -> {
@@ -209,33 +216,84 @@ class UnhandledExceptionsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("unhandled")
-  void unhandledExceptionIsLoggedOnceWithItsLine(Consumer<Calls> code) {
+  @MethodSource("throwing")
+  void exceptionIsLoggedOnceWithItsLine(Consumer<Calls> code) {
     assertThat(logAfter(code)).singleElement().asString().startsWith("n0: ").contains(BUG, LINE);
   }
 
-  @Test
-  void ownExceptionThatNothingReceivesIsLogged() {
-    assertThat(logAfter(Calls::conflict)).singleElement().asString().contains("conflict");
+  /** Each of these throws in the code of a library, which a method reference or a lambda calls. */
+  static Stream<Named<Consumer<Calls>>> throwingInLibrary() {
+    return Stream.of(
+        code("thenApply", calls -> calls.missing().thenApply(Optional::orElseThrow)),
+        code("thenAccept", calls -> calls.ok().thenAccept(List.<TsOk>of()::add)),
+        code(
+            "thenCombine",
+            calls ->
+                calls
+                    .ok()
+                    .thenApply(ok -> List.of())
+                    .thenCombine(CompletableFuture.completedFuture(0), List::get)),
+        code("Json.as", calls -> calls.ok().thenRun(() -> Json.of(List.of()).as(TsOk.class))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("throwingInLibrary")
+  void exceptionOfALibraryHasTheLineOfItsCallback(Consumer<Calls> code) {
+    assertThat(logAfter(code))
+        .singleElement()
+        .asString()
+        .containsPattern(" at \\S+throwingInLibrary\\S+CallbackExceptionsTest.java:\\d+");
   }
 
   @Test
-  void ownExceptionInTheActionOfWhenCompleteIsLogged() {
-    Consumer<Calls> code =
-        calls ->
-            calls
-                .ok()
-                .whenComplete(
-                    (reply, failure) -> {
-                      throw new IllegalStateException("in the action");
-                    });
+  void replyThatDoesNotFitItsRecordIsLogged() {
+    assertThat(
+            logAfter(
+                calls -> calls.node().bus().request("lin-tso", new Ts(), Misspelled.TsOk.class)))
+        .singleElement()
+        .asString()
+        .contains("does not fit the record TsOk: time: missing");
+  }
 
-    assertThat(logAfter(code)).singleElement().asString().contains("in the action");
+  @Test
+  void onlyTheFirstExceptionOfEachPlaceIsLogged() {
+    Consumer<Calls> code =
+        calls -> {
+          for (String text : List.of("one", "two", "three")) {
+            calls.ok().thenRun(() -> Integer.parseInt(text));
+            calls.ok().thenRun(() -> Long.parseLong(text));
+          }
+        };
+
+    assertThat(logAfter(code)).hasSize(2).allMatch(line -> line.contains("\"one\""));
+  }
+
+  @Test
+  void exceptionThatFailsTheReplyInALaterEventIsAlsoAFailureOfTheHandler() {
+    assertThat(logOf(calls -> allOf(calls.bug(), calls.timeout())))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("callback failed: " + BUG),
+            line -> assertThat(line).contains("handler failed: " + BUG));
+  }
+
+  @Test
+  void delayCompletesAfterItsDuration() {
+    List<Duration> times = new ArrayList<>();
+    logAfter(
+        calls -> {
+          Scheduler scheduler = calls.node().scheduler();
+          Duration start = scheduler.now();
+          scheduler
+              .delay(Duration.ofMillis(250))
+              .thenRun(() -> times.add(scheduler.now().minus(start)));
+        });
+
+    assertThat(times).containsExactly(Duration.ofMillis(250));
   }
 
   @ParameterizedTest
   @MethodSource("silent")
-  void handledExceptionOrOrdinaryFailureIsNotLogged(Consumer<Calls> code) {
+  void ordinaryFailureIsNotLogged(Consumer<Calls> code) {
     assertThat(logAfter(code)).isEmpty();
   }
 
@@ -253,13 +311,19 @@ class UnhandledExceptionsTest {
   }
 
   @Test
-  void transcriptHasEachExceptionWithItsNodeAndItsLine() {
+  void transcriptCountsTheExceptionsOfAllNodes() {
     OfficialTest test = OfficialTest.of("unique-ids").nodeCount(2).rate(10).timeLimit(1).build();
     Transcript transcript = new Transcript();
-    Simulation.of(test, UnhandledExceptionsTest::failingAfterStart).run(1, transcript);
-    assertThat(transcript.errors())
-        .allMatch(error -> error.text().equals(BUG) && error.frames().get(0).contains(LINE))
-        .extracting(Transcript.LogEntry::node)
-        .containsExactlyInAnyOrder("n0", "n1");
+    Simulation.of(test, CallbackExceptionsTest::failingAfterStart).run(1, transcript);
+
+    assertThat(transcript.errors()).isEmpty();
+    assertThat(transcript.exceptions().values())
+        .singleElement()
+        .satisfies(
+            tally -> {
+              assertThat(tally.count()).isEqualTo(2);
+              assertThat(tally.first().text()).isEqualTo(BUG);
+              assertThat(tally.first().frames().get(0)).contains(LINE);
+            });
   }
 }
