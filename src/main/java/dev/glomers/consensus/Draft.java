@@ -6,21 +6,21 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The map that a command receives. It behaves like a {@link LinkedHashMap} that is a copy of the
  * state, but it only collects the command's changes, and never modifies the state itself. A command
- * therefore pays only for the keys that it uses, and a command that fails leaves nothing to undo.
+ * that only reads therefore copies nothing, and a command that fails leaves nothing to undo.
  */
 final class Draft extends AbstractMap<Json, Json> {
   private Map<Json, Json> state;
@@ -28,31 +28,46 @@ final class Draft extends AbstractMap<Json, Json> {
   /** The keys of the state that the command has removed, even if it has added them again. */
   private final Set<Json> removed = new LinkedHashSet<>();
 
-  /** The entries of the state that the command has used and not removed. They keep their order. */
-  private final Map<Json, EntryCopy> copies = new LinkedHashMap<>();
+  /** The new values of the state's keys. A value does not count if its key is also removed. */
+  private Map<Json, Json> overwritten = new LinkedHashMap<>();
 
   /** The entries that follow those of the state. Each key is new, or is in {@link #removed}. */
   private final Map<Json, Json> added = new LinkedHashMap<>();
 
-  /** The order of the state's keys, which iterators share once a key is removed, or null. */
-  private @Nullable KeyOrder sharedOrder;
+  /** Null while {@link #removed} is empty, in which case a new iterator reads the state itself. */
+  private @Nullable KeptEntries keptEntries;
 
   /** Counts the keys that were added or removed, so that an iterator can fail fast. */
   private int modificationCount;
 
-  /** A copy of one of the state's entries, which a command may write. */
-  @SuppressWarnings("serial") // An entry is never serialized.
-  private final class EntryCopy extends SimpleEntry<Json, Json> {
-    boolean isWritten;
-
-    EntryCopy(Json key) {
-      super(key, state.get(key));
+  /** A view of one of the state's entries. It holds no change, so the draft need not keep it. */
+  private record StateEntry(Json getKey, Json original, Map<Json, Json> overwritten)
+      implements Entry<Json, Json> {
+    @Override
+    public Json getValue() {
+      return overwritten.getOrDefault(getKey, original);
     }
 
     @Override
     public Json setValue(Json value) {
-      isWritten = true;
-      return super.setValue(value);
+      Json previous = getValue();
+      overwritten.put(getKey, value);
+      return previous;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return new SimpleEntry<>(this).equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+      return getKey.hashCode() ^ Objects.hashCode(getValue());
+    }
+
+    @Override
+    public String toString() {
+      return getKey + "=" + getValue();
     }
   }
 
@@ -62,12 +77,9 @@ final class Draft extends AbstractMap<Json, Json> {
 
   /** Returns the changes that turn the state into the contents of this map. */
   Changes changes() {
-    List<KeyValue> written = new ArrayList<>(copies.size() + added.size());
-    for (EntryCopy copy : copies.values()) {
-      if (copy.isWritten) {
-        written.add(new KeyValue(copy.getKey(), copy.getValue()));
-      }
-    }
+    List<KeyValue> written = new ArrayList<>(overwritten.size() + added.size());
+    overwritten.forEach((key, value) -> written.add(new KeyValue(key, value)));
+    written.removeIf(entry -> removed.contains(entry.key()));
     added.forEach((key, value) -> written.add(new KeyValue(key, value)));
     return new Changes(List.copyOf(removed), List.copyOf(written), Optional.empty());
   }
@@ -76,16 +88,13 @@ final class Draft extends AbstractMap<Json, Json> {
   void resetTo(Map<Json, Json> newState) {
     state = newState;
     removed.clear();
-    copies.clear();
+    overwritten = new LinkedHashMap<>(); // The entries in a command's result keep the old values.
     added.clear();
+    keptEntries = null;
   }
 
   private boolean keepsKeyOfState(Object key) {
     return state.containsKey(key) && !removed.contains(key);
-  }
-
-  private EntryCopy copyOf(Json key) {
-    return copies.computeIfAbsent(key, EntryCopy::new);
   }
 
   @Override
@@ -100,17 +109,15 @@ final class Draft extends AbstractMap<Json, Json> {
 
   @Override
   public @Nullable Json get(Object key) {
-    EntryCopy copy = copies.get(key);
-    if (copy != null) {
-      return copy.getValue();
-    }
-    return keepsKeyOfState(key) ? state.get(key) : added.get(key);
+    return keepsKeyOfState(key) ? overwritten.getOrDefault(key, state.get(key)) : added.get(key);
   }
 
   @Override
   public @Nullable Json put(Json key, Json value) {
     modificationCount += containsKey(key) ? 0 : 1;
-    return keepsKeyOfState(key) ? copyOf(key).setValue(value) : added.put(key, value);
+    Json previous = get(key);
+    (keepsKeyOfState(key) ? overwritten : added).put(key, value);
+    return previous;
   }
 
   @Override
@@ -119,9 +126,11 @@ final class Draft extends AbstractMap<Json, Json> {
     if (!keepsKeyOfState(key)) {
       return added.remove(key);
     }
+    if (keptEntries == null) {
+      keptEntries = new KeptEntries();
+    }
     Json value = get(key);
     removed.add((Json) key);
-    copies.remove(key);
     return value;
   }
 
@@ -166,64 +175,52 @@ final class Draft extends AbstractMap<Json, Json> {
   }
 
   /**
-   * The keys of the state by position, as far as an iterator has read them. A removed key is
-   * skipped only once, so a command that keeps removing the first key does not take quadratic time.
+   * The entries of the state as a linked list, as far as an iterator has read them. A removed key
+   * is unlinked, so a command that keeps removing the first key does not take quadratic time.
    */
-  private final class KeyOrder {
-    private final Iterator<Json> unread = state.keySet().iterator();
-    private final NavigableMap<Integer, Json> keysByPosition = new TreeMap<>();
-    private int readCount;
+  private final class KeptEntries {
+    private final Iterator<Entry<Json, Json>> unread = state.entrySet().iterator();
+    private final Map<@Nullable Json, Entry<Json, Json>> successors = new HashMap<>();
 
-    /** Returns the next key that has not been removed, with its position, or null at the end. */
-    @Nullable Entry<Integer, Json> after(int position) {
-      while (true) {
-        Entry<Integer, Json> next = keysByPosition.higherEntry(position);
-        if (next == null && unread.hasNext()) {
-          keysByPosition.put(++readCount, unread.next());
-        } else if (next != null && removed.contains(next.getValue())) {
-          keysByPosition.remove(next.getKey());
-        } else {
-          return next;
-        }
+    /** Returns the entry after a kept key, or the first entry for null. That entry must exist. */
+    Entry<Json, Json> after(@Nullable Json key) {
+      Entry<Json, Json> next = successors.computeIfAbsent(key, lastRead -> unread.next());
+      while (removed.contains(next.getKey())) {
+        next = Objects.requireNonNullElseGet(successors.remove(next.getKey()), unread::next);
+        successors.put(key, next);
       }
+      return next;
     }
   }
 
   /** Visits the remaining entries of the state, and then the added entries. */
   private final class EntryIterator implements Iterator<Entry<Json, Json>> {
-    private final KeyOrder order;
-    private int position;
+    private final Iterator<Entry<Json, Json>> stateEntries = state.entrySet().iterator();
     private final Iterator<Entry<Json, Json>> addedEntries = added.entrySet().iterator();
-    private int remaining = size();
+    private final @Nullable KeptEntries kept = keptEntries;
+    private int remainingOfState = state.size() - removed.size();
     private int expectedModificationCount = modificationCount;
+    private @Nullable Json lastKeptKey;
 
     /** The entry that {@link #remove} would remove, or null if there is none. */
     private @Nullable Entry<Json, Json> current;
 
-    EntryIterator() {
-      if (sharedOrder == null || removed.isEmpty()) {
-        sharedOrder = new KeyOrder();
-      }
-      order = sharedOrder;
-    }
-
     @Override
     public boolean hasNext() {
-      return remaining > 0;
+      return remainingOfState > 0 || addedEntries.hasNext();
     }
 
     @Override
     public Entry<Json, Json> next() {
       requireUnmodified();
-      remaining--;
-      Entry<Integer, Json> key = order.after(position);
-      if (key == null) {
+      lastKeptKey = current == null ? lastKeptKey : current.getKey();
+      if (remainingOfState == 0) {
         current = addedEntries.next();
-      } else {
-        position = key.getKey();
-        current = copyOf(key.getValue());
+        return current;
       }
-      return current;
+      remainingOfState--;
+      current = kept == null ? stateEntries.next() : kept.after(lastKeptKey);
+      return new StateEntry(current.getKey(), current.getValue(), overwritten);
     }
 
     @Override
@@ -232,11 +229,11 @@ final class Draft extends AbstractMap<Json, Json> {
         throw new IllegalStateException("remove() must follow next()");
       }
       requireUnmodified();
-      if (current instanceof EntryCopy) {
-        Draft.this.remove(current.getKey());
-      } else {
+      if (added.containsKey(current.getKey())) {
         addedEntries.remove();
         modificationCount++;
+      } else {
+        Draft.this.remove(current.getKey());
       }
       expectedModificationCount = modificationCount;
       current = null;

@@ -2,7 +2,10 @@ package dev.glomers.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.glomers.protocol.Json;
+import java.lang.management.ManagementFactory;
+import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -20,7 +24,8 @@ import net.jqwik.api.Property;
 /** Compares a {@link Draft} with the {@link LinkedHashMap} that it imitates. */
 class DraftTest {
   private static final int KEYS = 8;
-  private static final int OPERATIONS = 30;
+  private static final int OPERATIONS = 33;
+  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /** A map, with an iterator and an entry that stay in use while other operations change it. */
   private static final class Subject {
@@ -73,6 +78,9 @@ class DraftTest {
         case 25 -> entry;
         case 26, 27 -> resultOf(iterator::remove);
         case 28 -> resultOf(() -> map.replaceAll((other, old) -> other.equals(key) ? value : old));
+        case 29 -> List.of(entry.hashCode(), entry.equals(Map.entry(key, value)));
+        case 30 -> List.of(map.equals(Map.of(key, value)), Map.copyOf(map).equals(map));
+        case 31 -> map.values().stream().distinct().toList();
         default -> resultOf(key.equals(value) ? map::clear : () -> map.putAll(Map.of(value, key)));
       };
     }
@@ -109,27 +117,89 @@ class DraftTest {
   }
 
   @Example
-  void removingTheOldestKeysReadsEachOfThemOnce() {
-    Map<Json, Json> keys = new LinkedHashMap<>();
-    IntStream.range(0, 1000).forEach(key -> keys.put(Json.of(key), Json.NULL));
-    List<Json> readKeys = new ArrayList<>();
+  void iteratorThatRemovesKeysIsNotDisturbedByOtherIterators() {
+    Draft draft = new Draft(stateWithKeys(6));
+    draft.remove(Json.of(0));
+    List<Json> visited = new ArrayList<>();
+    for (Iterator<Json> keys = draft.keySet().iterator(); keys.hasNext(); ) {
+      visited.add(keys.next());
+      keys.remove();
+      assertThat(List.copyOf(draft.keySet())).hasSize(5 - visited.size());
+    }
+    assertThat(visited).hasToString("[1, 2, 3, 4, 5]");
+  }
+
+  @Example
+  void entriesKeepTheirValuesAfterTheCommand() {
+    Map<Json, Json> state = stateWithKeys(2);
+    Draft draft = new Draft(state);
+    List<Map.Entry<Json, Json>> entries = List.copyOf(draft.entrySet());
+    draft.put(Json.of(0), Json.of(7));
+    draft.resetTo(state);
+    state.replaceAll((key, value) -> Json.of(8));
+    assertThat(entries).hasToString("[0=7, 1=null]");
+  }
+
+  /** Allocated bytes measure the work, because they do not depend on the load of the machine. */
+  @Example
+  void readingAllocatesAtMostOneSmallViewForEachEntry() {
+    Map<Json, Json> state = stateWithKeys(20_000);
+    Map<String, Consumer<Map<Json, Json>>> reads =
+        Map.of(
+            "entrySet", map -> map.entrySet().forEach(entry -> entry.getValue().length()),
+            "keySet", map -> map.keySet().forEach(Json::length),
+            "values", map -> map.values().forEach(Json::length),
+            "get", map -> state.keySet().forEach(map::get),
+            "forEach", map -> map.forEach((key, value) -> {}),
+            "stream", map -> assertThat(map.values().stream().allMatch(Json::isNull)).isTrue(),
+            "containsValue", map -> assertThat(map.containsValue(Json.of(1))).isFalse(),
+            "equals", map -> assertThat(map.equals(state)).isTrue(),
+            "hashCode", map -> assertThat(map.hashCode()).isEqualTo(state.hashCode()));
+    reads.forEach(
+        (name, read) -> {
+          read.accept(new Draft(state)); // The first run also loads classes.
+          long before = THREADS.getCurrentThreadAllocatedBytes();
+          read.accept(new Draft(state));
+          long bytes = THREADS.getCurrentThreadAllocatedBytes() - before;
+          assertThat(bytes / state.size()).as(name).isLessThan(48);
+        });
+  }
+
+  @Property
+  void removingTheOldestKeysVisitsEachOfThemOnlyAFewTimes(@ForAll boolean keepsFirstKey) {
+    Map<Json, Json> entries = stateWithKeys(1000);
+    List<Json> visits = new ArrayList<>();
+    Set<Map.Entry<Json, Json>> watchedEntries = new LinkedHashSet<>();
+    for (Map.Entry<Json, Json> entry : entries.entrySet()) {
+      watchedEntries.add(
+          new SimpleEntry<>(entry) {
+            @Override
+            public Json getKey() {
+              visits.add(entry.getKey());
+              return entry.getKey();
+            }
+          });
+    }
     Map<Json, Json> state =
-        new LinkedHashMap<>(keys) {
+        new LinkedHashMap<>(entries) {
           @Override
-          public Set<Json> keySet() {
-            return new LinkedHashSet<>() {
-              @Override
-              public Iterator<Json> iterator() {
-                return keys.keySet().stream().peek(readKeys::add).iterator();
-              }
-            };
+          public Set<Map.Entry<Json, Json>> entrySet() {
+            return watchedEntries;
           }
         };
     Draft draft = new Draft(state);
     while (draft.size() > 900) {
-      draft.remove(draft.keySet().iterator().next());
+      Iterator<Json> keys = draft.keySet().iterator();
+      Json first = keys.next();
+      draft.remove(keepsFirstKey ? keys.next() : first);
     }
-    assertThat(readKeys.size()).isEqualTo(100);
+    assertThat(visits.size()).isBetween(100, 1000);
+  }
+
+  private static Map<Json, Json> stateWithKeys(int count) {
+    Map<Json, Json> state = new LinkedHashMap<>();
+    IntStream.range(0, count).forEach(key -> state.put(Json.of(key), Json.NULL));
+    return state;
   }
 
   @Example
