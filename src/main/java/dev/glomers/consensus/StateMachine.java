@@ -92,13 +92,11 @@ public final class StateMachine {
 
   private static void requireAllFields(Json received, Json kept) {
     Map<String, Long> keptCounts = countFieldNames(kept);
-    countFieldNames(received)
-        .forEach(
-            (name, count) -> {
-              if (keptCounts.getOrDefault(name, 0L) < count) {
-                throw unreadable("its record lacks the field " + name);
-              }
-            });
+    for (Map.Entry<String, Long> field : countFieldNames(received).entrySet()) {
+      if (keptCounts.getOrDefault(field.getKey(), 0L) < field.getValue()) {
+        throw unreadable("its record lacks the field " + field.getKey());
+      }
+    }
   }
 
   /** Counts the fields at any depth, without regard to their order, which a set may change. */
