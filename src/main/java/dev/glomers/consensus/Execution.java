@@ -36,10 +36,14 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
       throw e;
     } catch (Throwable e) {
       // An error ends a node because its state may be half changed, but a draft can be discarded.
-      RuntimeException bug = new IllegalStateException(e);
-      bug.setStackTrace(e.getStackTrace());
-      return failed(bug);
+      return failed(bugAt(e, e.toString()));
     }
+  }
+
+  private static RuntimeException bugAt(Throwable origin, String text) {
+    RuntimeException bug = new IllegalStateException(text, origin);
+    bug.setStackTrace(origin.getStackTrace());
+    return bug;
   }
 
   /** Refuses changes that a message cannot carry, without the cost of encoding them. */
@@ -86,9 +90,12 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
    */
   void complete(CompletableFuture<R> stage, Changes committed) {
     Failure leaderFailure = committed.failure().orElse(null);
+    String effect =
+        committed.isEmpty() ? "the command has not taken effect" : "the command has taken effect";
     if (exception != null && !RpcException.from(exception).definite()) {
       // A bug or an indefinite error promises nothing, so it is true whatever the leader did.
-      stage.completeExceptionally(exception);
+      String text = effect + "; its handler failed at this node: " + exception;
+      stage.completeExceptionally(changes.equals(committed) ? exception : bugAt(exception, text));
     } else if (leaderFailure != null && leaderFailure.code() == ErrorCode.CRASH.code()) {
       // The leader leaves the report of a bug to this node, so that each bug is logged once.
       String text = "handler failed at the leader: " + leaderFailure.text();
@@ -103,11 +110,9 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
     } else if (changes.hasSameEffect(committed)) {
       stage.complete(result);
     } else {
-      stage.completeExceptionally(
-          new RpcException(
-              committed.isEmpty() ? ErrorCode.ABORT : ErrorCode.CRASH,
-              "the handler made other changes at the leader than at this node; it must be"
-                  + " deterministic, and the same at both nodes"));
+      ErrorCode code = committed.isEmpty() ? ErrorCode.ABORT : ErrorCode.CRASH;
+      String cause = "its handler is nondeterministic, or differs between the leader and this node";
+      stage.completeExceptionally(new RpcException(code, effect + "; " + cause));
     }
   }
 }

@@ -42,6 +42,8 @@ class CommandOutcomesTest {
 
   record KeysOk(Set<Json> keys) {}
 
+  record ErrorText(String text) {}
+
   /** What the handler of {@link Run} does at each node. */
   private final List<Consumer<Map<Json, Json>>> handlers = new ArrayList<>();
 
@@ -181,6 +183,25 @@ class CommandOutcomesTest {
         .hasSize(loggedLines)
         .allMatch(line -> line.matches("n1: (handler|callback) failed: .*"))
         .allMatch(line -> line.contains("planted at " + getClass().getName() + ".crash"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The leader's handler, the receiver's handler, the start of the error's text
+    "write,  write another value, the command has taken effect; its handler is",
+    "write,  read,                the command has taken effect; its handler is",
+    "write,  refuse,              the command has taken effect; its handler is",
+    "read,   write,               the command has not taken effect; its handler is",
+    "write,  crash,               .*: the command has taken effect; .*planted",
+    "read,   crash,               .*: the command has not taken effect; .*planted",
+    "refuse, crash,               .*: the command has not taken effect; .*planted",
+    "crash,  crash,               java.lang.IllegalStateException: planted"
+  })
+  void errorOfADisagreementSaysWhetherTheCommandHasTakenEffect(
+      String ofLeader, String ofReceiver, String text) {
+    useHandlers(handler(ofLeader), handler(ofReceiver));
+    assertThat(call(FOLLOWER, new Run()).body("error", ErrorText.class).text())
+        .matches(text + ".*");
   }
 
   @ParameterizedTest
