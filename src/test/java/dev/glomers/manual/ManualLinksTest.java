@@ -69,16 +69,19 @@ class ManualLinksTest {
   }
 
   @Test
-  void readmeQuotesTheConfigurationAsItIs() throws IOException {
+  void pagesQuoteFilesAsTheyAre() throws IOException {
     List<CodeBlock> quotations =
-        README.codeBlocks().stream().filter(block -> block.quotedFile().isPresent()).toList();
+        ManualPage.all().stream()
+            .flatMap(page -> page.codeBlocks().stream())
+            .filter(block -> block.quotedFile().isPresent())
+            .toList();
 
     assertThat(quotations).isNotEmpty();
     for (CodeBlock quotation : quotations) {
       Path file = Path.of(quotation.quotedFile().orElseThrow());
-      List<String> lines = Files.readAllLines(file);
-      assertThat(quotation.text().lines().filter(line -> !lines.contains(line)))
-          .as("README.md quotes outdated lines; copy the current ones from %s", file)
+      List<String> lines = Files.readAllLines(file).stream().map(String::strip).toList();
+      assertThat(quotation.text().lines().filter(line -> !lines.contains(line.strip())))
+          .as("the manual quotes outdated lines; copy the current ones from %s", file)
           .isEmpty();
     }
   }
