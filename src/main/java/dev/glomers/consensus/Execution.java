@@ -98,7 +98,7 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
       stage.completeExceptionally(changes.equals(committed) ? exception : bugAt(exception, text));
     } else if (leaderFailure != null && leaderFailure.code() == ErrorCode.CRASH.code()) {
       // The leader leaves the report of a bug to this node, so that each bug is logged once.
-      String text = "handler failed at the leader: " + leaderFailure.text();
+      String text = effect + "; its handler failed at the leader: " + leaderFailure.text();
       SwallowedErrors.record(new IllegalStateException(text));
       stage.completeExceptionally(new RpcException(ErrorCode.ABORT, text));
     } else if (exception != null && committed.isEmpty()) {

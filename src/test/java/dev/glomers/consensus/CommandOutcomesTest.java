@@ -165,6 +165,7 @@ class CommandOutcomesTest {
     "refuse, write,               22, false, 0",
     "refuse, read,                22, false, 0",
     "refuse, crash,               13, false, 1",
+    "crash,  write,               the command has not taken effect; .*planted",
     "crash,  write,               14, false, 1",
     "crash,  refuse,              14, false, 1",
     "read,   write,               14, false, 0",
@@ -195,6 +196,7 @@ class CommandOutcomesTest {
     "write,  crash,               .*: the command has taken effect; .*planted",
     "read,   crash,               .*: the command has not taken effect; .*planted",
     "refuse, crash,               .*: the command has not taken effect; .*planted",
+    "crash,  write,               the command has not taken effect; .*planted",
     "crash,  crash,               java.lang.IllegalStateException: planted"
   })
   void errorOfADisagreementSaysWhetherTheCommandHasTakenEffect(
