@@ -32,7 +32,7 @@
  *
  * <h2>Listing properties</h2>
  *
- * <p>{@link dev.glomers.config.ValueOrigins} says where each value comes from, and {@link
+ * <p>The workbench's {@code ValueOrigins} says where each value comes from, and {@link
  * dev.glomers.config.DeclaredProperties} lists the properties that exist. That list comes from the
  * class index, and reading the index takes a third of a node's start, so a node asks for the list
  * only when it meets a name that it does not know.

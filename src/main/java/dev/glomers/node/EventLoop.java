@@ -6,7 +6,6 @@ import dev.glomers.runtime.host.Node;
 import dev.glomers.runtime.watchdog.NodeBug;
 import dev.glomers.runtime.watchdog.SwallowedErrors;
 import dev.glomers.runtime.watchdog.Watchdog;
-import dev.glomers.support.concurrent.Tasks;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
@@ -241,7 +240,8 @@ final class EventLoop {
    * may block forever, for example while reading stdin.
    */
   static Thread startDaemon(String name, Runnable body) {
-    Thread thread = Tasks.newDaemon(name, body);
+    Thread thread = new Thread(body, name);
+    thread.setDaemon(true);
     thread.start();
     return thread;
   }
