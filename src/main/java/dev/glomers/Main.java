@@ -92,7 +92,7 @@ public final class Main {
     }
     int exitCode = status;
     if (failure != null) {
-      ErrorReport.print(ProcessConfig.explain(failure, /* isOfCommand= */ false));
+      ErrorReport.print(ProcessConfig.explain(failure));
       boolean lacksState = failure instanceof StorageException || failure instanceof ApplyError;
       exitCode = (lacksState ? ExitStatus.STORAGE_FAILURE : ExitStatus.ERROR).code();
     }

@@ -16,7 +16,7 @@ public final class ConfigChecks {
   public static <T extends Comparable<T>> void requireAtLeast(T min, T value, String property) {
     if (value.compareTo(min) < 0) {
       throw new InvalidSettingException(
-          property + ": too small: " + value + " (allowed: at least " + min + ")");
+          property, "too small: " + value + " (allowed: at least " + min + ")");
     }
   }
 
@@ -24,7 +24,7 @@ public final class ConfigChecks {
   public static <T extends Comparable<T>> void requireAtMost(T max, T value, String property) {
     if (value.compareTo(max) > 0) {
       throw new InvalidSettingException(
-          property + ": too large: " + value + " (allowed: at most " + max + ")");
+          property, "too large: " + value + " (allowed: at most " + max + ")");
     }
   }
 

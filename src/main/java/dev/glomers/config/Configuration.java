@@ -3,17 +3,21 @@ package dev.glomers.config;
 import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.config.required.RequiredProperties;
 import dev.glomers.config.source.ChallengeDefaults;
+import dev.glomers.config.source.ValueLines;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.ErrorReport.Problem;
+import dev.glomers.support.text.Spelling;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.ConfigValue;
-import io.smallrye.config.Expressions;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -63,7 +67,7 @@ public final class Configuration {
 
   /** Adds the sources, the interceptors and the challenges' own defaults to a builder. */
   public SmallRyeConfigBuilder addSourcesTo(SmallRyeConfigBuilder builder) {
-    builder.withInterceptors(interceptor, new NumberInterceptor());
+    builder.withInterceptors(interceptor, new NumberInterceptor(this::lines));
     return builder.withSources(new ChallengeDefaults()).withSources(sources);
   }
 
@@ -80,14 +84,53 @@ public final class Configuration {
   }
 
   /**
-   * Returns a property's raw value with its source. Unlike {@link #values}, this method loads no
-   * file that {@code smallrye.config.locations} names, because that property may be the faulty one.
+   * Returns the user's message for a failure that this configuration's properties have caused, with
+   * their lines. Returns empty if the failure concerns no property.
    */
-  public ConfigValue readUnexpanded(String property) {
-    SmallRyeConfigBuilder builder =
-        new SmallRyeConfigBuilder().withCustomizers(new QuarkusConfigBuilderCustomizer());
-    builder.addDefaultInterceptors().addSystemSources().withSources(sources);
-    return Expressions.withoutExpansion(() -> builder.build().getConfigValue(property));
+  public Optional<String> explain(Throwable failure) {
+    List<Problem> problems = ErrorReport.problemsOf(failure);
+    List<String> faulty =
+        problems.stream().map(Problem::property).filter(Objects::nonNull).toList();
+    if (faulty.isEmpty()) {
+      return Optional.empty();
+    }
+    ValueLines lines = lines();
+    List<String> messages = new ArrayList<>();
+    for (Problem problem : problems) {
+      String property = problem.property();
+      String origin = lines.linesOf(property).keySet().stream().findFirst().orElse(property);
+      // A property that only copies a faulty value is no further mistake.
+      if (Objects.equals(origin, property) || !faulty.contains(origin)) {
+        String message = problem.message();
+        if (problem.isUnknown() && property != null) {
+          message += adviceOnUnknown(property, lines);
+        }
+        messages.add(lines.addTo(message, property));
+      }
+    }
+    return Optional.of(String.join("; ", messages));
+  }
+
+  private String adviceOnUnknown(String property, ValueLines lines) {
+    String source =
+        lines.linesOf(property).isEmpty()
+            ? ", set in " + lines.config().getConfigValue(property).getSourceName()
+            : "";
+    return source + Spelling.suggest(property, knownProperties.get());
+  }
+
+  /** Returns the lines of the values, even if the values are invalid. */
+  public ValueLines lines() {
+    try {
+      return new ValueLines(
+          ConfigTemplate.newBuilder().withInterceptors(interceptor).withSources(sources).build());
+    } catch (RuntimeException faultyLocations) {
+      // This builder loads no file that smallrye.config.locations names.
+      SmallRyeConfigBuilder builder =
+          new SmallRyeConfigBuilder().withCustomizers(new QuarkusConfigBuilderCustomizer());
+      return new ValueLines(
+          builder.addDefaultInterceptors().addSystemSources().withSources(sources).build());
+    }
   }
 
   /**

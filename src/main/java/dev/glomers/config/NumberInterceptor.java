@@ -1,11 +1,13 @@
 package dev.glomers.config;
 
+import dev.glomers.config.source.ValueLines;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Shipped;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,12 @@ final class NumberInterceptor implements ConfigSourceInterceptor {
       Pattern.compile(
           DURATION + "|glomers\\.part\\.(limit\\..*|goal\\..*|check\\.advised-latency)");
 
+  private final transient Supplier<ValueLines> lines;
+
+  NumberInterceptor(Supplier<ValueLines> lines) {
+    this.lines = lines;
+  }
+
   @Override
   public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
     ConfigValue value = context.proceed(name);
@@ -40,8 +48,9 @@ final class NumberInterceptor implements ConfigSourceInterceptor {
     }
     if (text.matches("(?i)(P|PT)?-.*")) {
       String advice = raw.contains(":-") ? "; write ${NAME:default}, without the minus" : "";
-      throw new ConfigurationException(
-          value.getNameProfiled() + ": must not be negative: " + text + advice);
+      String message = value.getNameProfiled() + ": must not be negative: " + text + advice;
+      // The line is added here, because SmallRye Config keeps only the text of an exception.
+      throw new ConfigurationException(lines.get().addTo(message, name));
     } else if (DURATION.matcher(name).matches() && text.matches("\\+?0*[1-9]\\d*")) {
       String unit = text.equals("1") ? "second" : "seconds";
       Notice.printOnce("%s=%s means %2$s %s; write %2$sms or %2$ss".formatted(name, text, unit));

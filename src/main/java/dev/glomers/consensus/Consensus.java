@@ -136,8 +136,10 @@ public final class Consensus {
     this.config = config;
     if (config.durability() == Durability.SEQ_KV || config.durability() == Durability.LIN_KV) {
       throw new InvalidSettingException(
-          "glomers.durability: consensus supports only temporary, disk and memory, not "
-              + config.durability());
+          "glomers.consensus.durability",
+          "consensus supports only temporary, disk and memory, not "
+              + config.durability()
+              + " (the default is glomers.durability)");
     }
   }
 

@@ -9,6 +9,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.support.error.InvalidSettingException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -214,7 +215,11 @@ final class DataDirectory {
         // Unlike createDirectory, this succeeds if another node has just created the directory.
         Files.createDirectories(directory);
       } catch (FileAlreadyExistsException e) {
-        throw new StorageException("glomers.data-dir: " + directory + " is not a directory");
+        InvalidSettingException refusal =
+            new InvalidSettingException("glomers.data-dir", directory + " is not a directory");
+        StorageException failure = new StorageException(String.valueOf(refusal.getMessage()));
+        failure.initCause(refusal);
+        throw failure;
       }
       disk.syncDirectory(parent);
     }

@@ -6,7 +6,7 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Store;
 import dev.glomers.runtime.host.Messenger;
-import dev.glomers.support.error.UserError;
+import dev.glomers.support.error.InvalidSettingException;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -55,9 +55,10 @@ final class NodeBeans {
   DataDirectory dataDirectory(NodeConfig config) {
     // Quarkus would treat the property as unset, and the journals would be temporary.
     ConfigValue directory = ConfigProvider.getConfig().getConfigValue("glomers.data-dir");
-    UserError.throwUnless(
-        directory.getValue() != null || directory.getRawValue() == null,
-        "glomers.data-dir: the value refers to a variable that is not set");
+    if (directory.getValue() == null && directory.getRawValue() != null) {
+      throw new InvalidSettingException(
+          "glomers.data-dir", "the value refers to a variable that is not set");
+    }
     return new DataDirectory(
         config.dataDir(), config.challenge(), TemporaryDirectories::ofSystem, System.err::println);
   }

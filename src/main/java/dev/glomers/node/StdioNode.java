@@ -4,6 +4,7 @@ import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.host.Messenger;
 import dev.glomers.runtime.host.Node;
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.error.UserError;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -93,9 +94,9 @@ public final class StdioNode {
       throw new UserError("--solution: this part has no textbook solution");
     }
     if (!selected.isResolvable()) {
-      throw new UserError(
-          "glomers.challenge: no challenge %s; a challenge needs @Singleton and @Named"
-              .formatted(config.challenge()));
+      throw new InvalidSettingException(
+          config.solution().equals("tuned") ? "glomers.challenge" : "glomers.solution",
+          "no challenge %s; a challenge needs @Singleton and @Named".formatted(config.challenge()));
     }
     // The node logs to stderr, which Maelstrom saves in one file per node.
     Node node = new Node(selected.get(), messenger, System.err::println);

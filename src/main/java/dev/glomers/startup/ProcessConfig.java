@@ -3,36 +3,29 @@ package dev.glomers.startup;
 import dev.glomers.config.ConfigTemplate;
 import dev.glomers.config.Configuration;
 import dev.glomers.config.required.OmittedMappings;
-import dev.glomers.config.source.ConfigFile;
 import dev.glomers.config.source.Ordinals;
 import dev.glomers.config.source.Tuning;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.PartSources;
-import dev.glomers.support.error.ErrorReport;
-import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.Packaging;
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Shipped;
 import dev.glomers.support.text.Spelling;
-import io.smallrye.config.ConfigValue;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -66,9 +59,6 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /** Our own properties with those prefixes. A node accepts them without the class index. */
   private static final List<String> UNCHECKED_PROPERTIES =
       Shipped.properties().map("glomers."::concat).filter(ProcessConfig::isUnchecked).toList();
-
-  /** Matches the start of each problem with a value. The group names its property or variable. */
-  private static final String REFUSED_VALUE = "(?:^|; )([%\\w-]+\\.[\\w.-]+|[A-Z\\d_]+): ";
 
   /**
    * Makes a native executable log as the JVM does. Its logger has already captured stdout, which a
@@ -144,7 +134,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     for (String name : propertiesToCheck(propertiesFiles)) {
       if (isUnchecked(name)
           && !PartProperties.names().contains(name.replaceFirst("\\[\\d+]$", "[*]"))) {
-        Notice.printOnce("ignored the unknown property " + name + suggestionFor(name));
+        String suggestion = Spelling.suggest(name, PartProperties.names());
+        Notice.printOnce("ignored the unknown property " + name + suggestion);
       }
     }
     return sources;
@@ -154,35 +145,15 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     return UNCHECKED_PREFIXES.stream().anyMatch(property::startsWith);
   }
 
-  private static String suggestionFor(String unknownProperty) {
-    return Spelling.closestMatch(unknownProperty, PartProperties.names())
-        .map(name -> "; did you mean " + name + "?")
-        .orElse("");
+  /** Adds the lines of the refused values to a failure of a node, or of Quarkus's start. */
+  public static Throwable explain(Throwable failure) {
+    Optional<String> message =
+        configuration == null ? Optional.empty() : configuration.explain(failure);
+    return message.isPresent() ? new UserError(message.get()) : explainMissingMapping(failure);
   }
 
-  /**
-   * Returns a failure that names the right property, if one is missing or misspelled, or the line
-   * that sets a refused value.
-   *
-   * @param isOfCommand whether a running command has failed. This configuration lacks the command's
-   *     options, and the files of its part, which override every file except {@code .env}.
-   */
-  public static Throwable explain(Throwable failure, boolean isOfCommand) {
-    String message = ErrorReport.userMessage(failure).orElse("");
-    Matcher unknown = Pattern.compile("unknown property: (\\S+),").matcher(message);
-    if (unknown.lookingAt()) {
-      return new UserError(message + suggestionFor(unknown.group(1)));
-    }
-    Matcher refused = Pattern.compile(REFUSED_VALUE).matcher(message);
-    boolean mayBeAnOption = isOfCommand && failure instanceof InvalidSettingException;
-    while (configuration != null && !mayBeAnOption && refused.find()) {
-      ConfigValue value = configuration.readUnexpanded(refused.group(1));
-      Path file = Path.of(String.valueOf(value.getSourceName()));
-      if (Files.isRegularFile(file) && (!isOfCommand || file.endsWith(".env"))) {
-        int line = ConfigFile.read(file).lineOf(value.getNameProfiled());
-        return new UserError("%s: line %d: %s".formatted(file, line, message));
-      }
-    }
+  /** Returns a failure that names the faulty property, if a bean has lacked a mapping. */
+  public static Throwable explainMissingMapping(Throwable failure) {
     return omittedMappings.explain(failure);
   }
 

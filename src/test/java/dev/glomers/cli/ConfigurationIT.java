@@ -76,6 +76,23 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  void nodeNamesTheLineOfAValueThatItsBeanRefuses() throws Exception {
+    writeConfig(
+        "application.properties",
+        "glomers.gossip.retry-interval : 0s\r\na=\\\r\nglomers.gossip.retry-interval");
+    assertThat(run(Map.of(), INIT, node("3b-broadcast").toString()).err())
+        .contains("application.properties: line 1: glomers.gossip.retry-interval: too small");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simulate", "test", "watch"})
+  void commandNamesTheLineOfAnUnknownFault(String command) throws Exception {
+    writeConfig("application.properties", "\nglomers.part.nemesis=kil");
+    assertThat(run(Map.of(), "", glomers(command, "3b")).err().replaceAll("\\s+", " "))
+        .contains(": line 2: glomers.part.nemesis: no fault kil");
+  }
+
+  @Test
   @Tag("long")
   void commandNamesTheLineOfARefusedValue() throws Exception {
     Path file = writeConfig("application.properties", "# Mine\nglomers.data-dir=~/journals");

@@ -187,7 +187,8 @@ class ConfigSourcesTest {
       })
   void removedPropertyIsRejectedInAFileAndAsAVariable(String name) throws IOException {
     write("project/config/application-7-mine.properties", "glomers." + name + "=1s");
-    assertThatThrownBy(() -> valueOf(GUARD)).hasMessageContaining(name + " in ");
+    assertThatThrownBy(() -> valueOf(GUARD))
+        .hasMessageContaining("unknown property: glomers." + name);
 
     String variable = Secrets.toVariableName("glomers." + name);
     write("project/.env", variable + "=1s");

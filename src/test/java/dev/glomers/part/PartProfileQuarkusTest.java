@@ -123,7 +123,7 @@ class PartProfileQuarkusTest {
   @Test
   void incompleteMappingFailsOnlyTheBeanThatInjectsIt() {
     assertThatThrownBy(() -> beans.select(NeedsAbsentMapping.class).get())
-        .extracting(failure -> ProcessConfig.explain(failure, /* isOfCommand= */ false))
+        .extracting(ProcessConfig::explain)
         .asString()
         .contains("absent.mapping.name", PART_FILE);
   }

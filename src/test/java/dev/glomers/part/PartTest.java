@@ -145,7 +145,7 @@ class PartTest {
   @Test
   void malformedUnicodeEscapeIsReportedWithTheFileName() {
     assertThatThrownBy(() -> part("glomers.data-dir=C:\\users"))
-        .hasMessageContaining("part.properties: a backslash");
+        .hasMessageContaining("part.properties: line 2: a backslash");
   }
 
   @Test

@@ -99,11 +99,11 @@ public class CommandApplication implements QuarkusApplication {
         misnamed.optionLines().forEach(System.err::println);
       } else {
         Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
-        ErrorReport.print(ProcessConfig.explain(failure, /* isOfCommand= */ true));
+        ErrorReport.print(ProcessConfig.explainMissingMapping(failure));
       }
     } catch (CommandLine.InitializationException e) {
       // A user's command could not be created, for example because it lacks a property.
-      ErrorReport.print(ProcessConfig.explain(e, /* isOfCommand= */ true));
+      ErrorReport.print(ProcessConfig.explainMissingMapping(e));
     } catch (IOException | UserError | ConfigurationException e) {
       ErrorReport.print(e); // The project in the working directory could not be built.
     }

@@ -1,6 +1,5 @@
 package dev.glomers.part;
 
-import dev.glomers.support.error.InvalidSettingException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,8 +41,10 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     this.values = Map.copyOf(values);
     TestOption.ALL.forEach(this::requireInRange);
     if (find(TestOption.FAULTS).isPresent() != find(TestOption.OPERATIONS).isPresent()) {
-      throw new InvalidSettingException(
-          "glomers.part.faults and glomers.part.operations must be given together");
+      TestOption<?> given =
+          find(TestOption.FAULTS).isPresent() ? TestOption.FAULTS : TestOption.OPERATIONS;
+      throw given.invalidValue(
+          "faults and operations must be given together", TestOption.format(get(given)));
     }
     if (requestedClients() < 1 || requestedClients() > Integer.MAX_VALUE) {
       throw TestOption.CONCURRENCY.invalidValue(

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -62,13 +63,26 @@ public final class Part implements ThreadConfig.Owner {
     this.givenProperties = givenProperties;
   }
 
-  private synchronized Configuration load() {
+  synchronized Configuration load() {
     if (configuration == null) {
       List<ConfigSource> sources = new ArrayList<>(files);
       sources.add(new MapBackedConfigSource("the test", givenProperties, Ordinals.OVERRIDES) {});
       configuration = PartProperties.configurationOf(sources);
     }
     return configuration;
+  }
+
+  /** Reads from the configuration, and adds the lines of the refused values to a failure. */
+  private <T> T read(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (RuntimeException e) {
+      throw InvalidPartException.explain(load(), e);
+    }
+  }
+
+  private Optional<String> readUnvalidated(String property) {
+    return read(() -> load().readUnvalidated(property));
   }
 
   /** Returns the full name of the part, such as {@code 3d-broadcast}. */
@@ -78,17 +92,17 @@ public final class Part implements ThreadConfig.Owner {
 
   /** Returns the name of the challenge that the part's nodes run, such as {@code broadcast}. */
   public String challenge() {
-    return load().readUnvalidated(Solution.CHALLENGE_PROPERTY).orElse(Solution.NO_CHALLENGE);
+    return readUnvalidated(Solution.CHALLENGE_PROPERTY).orElse(Solution.NO_CHALLENGE);
   }
 
   /** Returns the user's choice of a solution, which determines the {@link #challenge}. */
   public Solution solution() {
-    return load().readUnvalidated(Solution.PROPERTY).map(Solution::new).orElse(Solution.TUNED);
+    return readUnvalidated(Solution.PROPERTY).map(Solution::new).orElse(Solution.TUNED);
   }
 
   /** Returns the name of the challenge that is the part's textbook solution, if it has one. */
   public Optional<String> textbookChallenge() {
-    return load().readUnvalidated(Solution.TEXTBOOK_PROPERTY);
+    return readUnvalidated(Solution.TEXTBOOK_PROPERTY);
   }
 
   /** Returns whether the textbook solution is selected, although this part has none. */
@@ -98,7 +112,7 @@ public final class Part implements ThreadConfig.Owner {
 
   /** Returns whether the part names a workload, without which it has no {@link #tests}. */
   public boolean hasWorkload() {
-    return load().readUnvalidated(PartConfig.WORKLOAD).isPresent();
+    return readUnvalidated(PartConfig.WORKLOAD).isPresent();
   }
 
   /**
@@ -114,7 +128,7 @@ public final class Part implements ThreadConfig.Owner {
         workload.isPresent(),
         "%s has no workload; to test it, add %%%s.%s=<workload> to application.properties"
             .formatted(name, name, PartConfig.WORKLOAD));
-    return TestProperties.readTests(workload.orElseThrow(), configuration());
+    return read(() -> TestProperties.readTests(workload.orElseThrow(), configuration()));
   }
 
   /** Returns the kinds of faults that the part's solution tolerates, such as {@code partition}. */
@@ -155,7 +169,7 @@ public final class Part implements ThreadConfig.Owner {
    * @throws ConfigurationException if the part does not set a property that the mapping requires
    */
   public <C> C config(Class<C> mapping) {
-    return load().mapping(mapping);
+    return read(() -> load().mapping(mapping));
   }
 
   /**
@@ -165,7 +179,7 @@ public final class Part implements ThreadConfig.Owner {
    */
   @Override
   public SmallRyeConfig configuration() {
-    return load().values();
+    return read(load()::values);
   }
 
   /**
@@ -203,7 +217,7 @@ public final class Part implements ThreadConfig.Owner {
   public void requireVariables(String property, String value) {
     for (Matcher variable = Pattern.compile("\\$\\{(\\w+)}").matcher(value); variable.find(); ) {
       UserError.throwUnless(
-          load().readUnvalidated(variable.group(1)).isPresent(),
+          readUnvalidated(variable.group(1)).isPresent(),
           "this run takes %s from the variable %s, which is not set"
               .formatted(property, Secrets.toVariableName(variable.group(1))));
     }
@@ -236,7 +250,7 @@ public final class Part implements ThreadConfig.Owner {
    * for this application, with the source of its value. A reference stands in place of a secret.
    */
   public List<ConfigValue> settings() {
-    return new ValueOrigins(configuration(), PartProperties.names()).settings();
+    return read(new ValueOrigins(configuration(), PartProperties.names())::settings);
   }
 
   /**
@@ -265,7 +279,7 @@ public final class Part implements ThreadConfig.Owner {
       Stream<String> ofReferences =
           overridden().entrySet().stream()
               .filter(property -> property.getValue().contains("${"))
-              .flatMap(property -> load().readUnvalidated(property.getKey()).stream());
+              .flatMap(property -> readUnvalidated(property.getKey()).stream());
       secrets =
           Stream.concat(ofReferences, PartProperties.names().stream().flatMap(Secrets::valuesFor))
               // A variable may also hold a map, as in a=1;b=2.

@@ -478,7 +478,6 @@ public record TestOption<T>(
   IllegalArgumentException invalidValue(String problem, String value) {
     String allowed =
         validator instanceof AllowedRange<T> range ? " (allowed: " + range.description + ")" : "";
-    return new InvalidSettingException(
-        "glomers.part." + name + ": " + problem + ": " + value + allowed);
+    return new InvalidOptionException(name, value, problem + ": " + value + allowed);
   }
 }

@@ -1,8 +1,6 @@
 package dev.glomers.part;
 
 import dev.glomers.part.Figures.Figure;
-import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.ConfigValidationException.Problem;
 import io.smallrye.config.SmallRyeConfig;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -15,26 +13,26 @@ final class TestProperties {
 
   /** Reads a part's first test and, if it differs from the first, its second test. */
   static List<OfficialTest> readTests(String workload, SmallRyeConfig config) {
-    try {
-      OfficialTest first =
-          readOptions(OfficialTest.of(workload), PartProperties.FIRST_TEST_PREFIX, config);
-      OfficialTest second = readOptions(first.but(), PartProperties.SECOND_TEST_PREFIX, config);
-      return second.equals(first) ? List.of(first) : List.of(first, second);
-    } catch (IllegalArgumentException e) {
-      throw new ConfigValidationException(new Problem[] {new Problem(e.getMessage())});
-    }
+    OfficialTest first =
+        readOptions(OfficialTest.of(workload), PartProperties.FIRST_TEST_PREFIX, config);
+    OfficialTest second = readOptions(first.but(), PartProperties.SECOND_TEST_PREFIX, config);
+    return second.equals(first) ? List.of(first) : List.of(first, second);
   }
 
   /** Sets each test option that the configuration has under the prefix, and builds the test. */
   private static OfficialTest readOptions(
       OfficialTest.Builder test, String prefix, SmallRyeConfig config) {
-    for (TestOption<?> option : TestOption.ALL) {
-      // Reading every option as a list also accepts the indexed form, such as nemesis[0]=kill.
-      config
-          .getOptionalValues(prefix + option.name(), String.class)
-          .ifPresent(elements -> test.read(option, String.join(",", elements)));
+    try {
+      for (TestOption<?> option : TestOption.ALL) {
+        // Reading every option as a list also accepts the indexed form, such as nemesis[0]=kill.
+        config
+            .getOptionalValues(prefix + option.name(), String.class)
+            .ifPresent(elements -> test.read(option, String.join(",", elements)));
+      }
+      return test.build();
+    } catch (InvalidOptionException e) {
+      throw e.blame(prefix + e.option());
     }
-    return test.build();
   }
 
   /** Converts the bounds that a part sets to figures, whose times are in milliseconds. */

@@ -4,6 +4,7 @@ import dev.glomers.config.CommandLineProperties;
 import dev.glomers.guest.UserEnvironment;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.part.Refusals;
 import dev.glomers.part.Solution;
 import dev.glomers.simulation.Wiring;
 import dev.glomers.support.error.UserError;
@@ -154,7 +155,8 @@ public final class PartSelector {
               .or(() -> names.stream().filter(name -> name.endsWith("-" + given)).findFirst())
               .map(name -> "did you mean " + name + "?")
               .orElse("the solutions are " + String.join(" ", names));
-      throw new UserError("--solution: unknown solution: %s; %s".formatted(given, advice));
+      String message = "--solution: unknown solution: %s; %s".formatted(given, advice);
+      throw new UserError(Refusals.locate(part, Solution.PROPERTY, message));
     }
   }
 }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
@@ -187,27 +186,23 @@ public final class UnusedSettings {
     Set<Setting> settings = new LinkedHashSet<>();
     for (ConfigSource source : sources) {
       if (source.getOrdinal() > Ordinals.DEFAULTS) {
-        for (ConfigSource piece : splitIntoLines(source)) {
-          new TreeMap<>(piece.getProperties())
-              .forEach((key, value) -> settings.add(new Setting(source.getName(), key, value)));
-        }
+        settings.addAll(settingsIn(source));
       }
     }
     return List.copyOf(settings);
   }
 
-  /**
-   * Parses each line of a properties file alone, because a source hides a key that is set twice.
-   */
-  private static List<ConfigSource> splitIntoLines(ConfigSource source) {
-    Path file = Path.of(source.getName());
-    if (source instanceof EnvConfigSource || !Files.isRegularFile(file)) {
-      return List.of(source);
+  /** Reads a properties file again, because its source hides a key that is set twice. */
+  private static List<Setting> settingsIn(ConfigSource source) {
+    String file = source.getName();
+    if (source instanceof EnvConfigSource || !Files.isRegularFile(Path.of(file))) {
+      return new TreeMap<>(source.getProperties())
+          .entrySet().stream()
+              .map(each -> new Setting(file, each.getKey(), each.getValue()))
+              .toList();
     }
-    // A line that ends with a backslash continues on the next line.
-    String text = ConfigFile.read(file).text().replace("\r\n", "\n");
-    return Stream.of(text.split("(?<!\\\\)\n"))
-        .map(line -> new ConfigFile(source.getName(), line).toSource(0))
+    return ConfigFile.read(Path.of(file)).parse().stream()
+        .map(each -> new Setting(file, each.getName(), each.getValue()))
         .toList();
   }
 

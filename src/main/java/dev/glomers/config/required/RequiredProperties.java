@@ -1,6 +1,7 @@
 package dev.glomers.config.required;
 
 import dev.glomers.config.source.FileNames;
+import dev.glomers.config.source.ValueLines;
 import dev.glomers.support.error.ErrorReport;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMappings;
@@ -90,7 +91,8 @@ public final class RequiredProperties {
   private static String reword(String problem, Config config) {
     Matcher missing = Pattern.compile("SRCFG00014: The config property (\\S+) ").matcher(problem);
     if (!missing.find()) {
-      return ErrorReport.rewordConfigProblem(problem);
+      ErrorReport.Problem reworded = ErrorReport.rewordConfigProblem(problem);
+      return new ValueLines(config).addTo(reworded.message(), reworded.property());
     }
     String file = config.getOptionalValue(FILE_TO_EDIT, String.class).orElse(FileNames.SHARED);
     return "the required property %s is not set; add it to %s".formatted(missing.group(1), file);

@@ -1,31 +1,40 @@
 package dev.glomers.config.source;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.text.Secrets;
 import dev.glomers.support.text.TextFiles;
 import io.quarkus.runtime.configuration.ConfigurationException;
-import io.smallrye.config.EnvConfigSource;
-import io.smallrye.config.common.MapBackedConfigSource;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.ConfigValueConfigSource;
+import io.smallrye.config.MapBackedConfigValueConfigSource;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * One configuration file, which {@link TextFiles} decodes. Text in the wrong encoding causes a
- * {@link UserError}, unless it is a comment.
+ * One configuration file, which {@link TextFiles} decodes. Its values know their lines. Text in the
+ * wrong encoding causes a {@link UserError}, unless it is a comment.
  *
  * @param name the name by which messages refer to the file
  * @param text the content, in the syntax of a properties file
  */
 public record ConfigFile(String name, String text) {
+  /**
+   * A line that is neither blank nor a comment, together with the lines that continue it.
+   *
+   * @param number the number of the first of these lines, starting at 1
+   */
+  record Line(int number, String text) {}
+
   /** Reads a properties file or a {@code .env} file from the file system. */
   public static ConfigFile read(Path file) {
     try {
@@ -55,69 +64,96 @@ public record ConfigFile(String name, String text) {
   }
 
   /** Parses the file into a source with one of the {@link Ordinals}. */
-  public ConfigSource toSource(int ordinal) {
-    if (!isEnvFile()) {
-      return new MapBackedConfigSource(name, parse(), ordinal) {};
+  public ConfigValueConfigSource toSource(int ordinal) {
+    Map<String, ConfigValue> values = new HashMap<>();
+    for (ConfigValue value : parse()) {
+      values.put(value.getName(), value);
     }
-    Map<String, String> lines = parse();
-    Secrets.addEnvFile(lines);
-    return new EnvConfigSource(lines, ordinal) {
-      @Override
-      public String getName() {
-        return name();
+    try {
+      ConfigValueConfigSource source =
+          new MapBackedConfigValueConfigSource(name, values, ordinal) {};
+      return isEnvFile() ? new EnvFile.Source(source, ordinal) : source;
+    } catch (NumberFormatException e) {
+      ConfigValue line = values.getOrDefault("config_ordinal", values.get("CONFIG_ORDINAL"));
+      throw new UserError(
+          ValueLines.locationOf(requireNonNull(line)) + ": config_ordinal must be an integer");
+    }
+  }
+
+  /** Splits the text as {@link Properties#load} does. */
+  List<Line> lines() {
+    List<Line> result = new ArrayList<>();
+    List<String> lines = text.lines().toList();
+    for (int index = 0; index < lines.size(); index++) {
+      String content = lines.get(index).stripLeading();
+      if (!content.isEmpty() && !content.startsWith("#") && !content.startsWith("!")) {
+        int first = index;
+        while (continues(lines.get(index)) && index + 1 < lines.size()) {
+          index++;
+        }
+        result.add(new Line(first + 1, String.join("\n", lines.subList(first, index + 1))));
       }
-    };
+    }
+    return result;
   }
 
-  /** Returns the number of the last line that sets a property, or 0 if no line does. */
-  public int lineOf(String property) {
-    List<String> keys =
-        text.lines()
-            .map(line -> Secrets.toVariableName(line.strip().split("[=:\\s]", 2)[0]))
-            .toList();
-    return keys.lastIndexOf(Secrets.toVariableName(property)) + 1;
+  /** Two backslashes stand for one backslash in the value, and do not continue the line. */
+  static boolean continues(String line) {
+    return line.endsWith("\\") && line.replace("\\\\", "").endsWith("\\");
   }
 
-  /** Returns the values by their keys. */
-  Map<String, String> parse() {
+  /** Returns the values with their line numbers, including those that a later line overrides. */
+  public List<ConfigValue> parse() {
+    List<ConfigValue> values = new ArrayList<>();
+    for (Line line : lines()) {
+      Properties properties = load(line);
+      requireDecoded(line);
+      for (String key : properties.stringPropertyNames()) {
+        String value = properties.getProperty(key).strip();
+        values.add(
+            ConfigValue.builder()
+                .withName(key)
+                .withValue(value)
+                .withRawValue(value)
+                .withConfigSourceName(name)
+                .withLineNumber(line.number())
+                .build());
+      }
+    }
+    return values;
+  }
+
+  private Properties load(Line line) {
     Properties properties = new Properties();
     try {
-      properties.load(new StringReader(text));
+      properties.load(new StringReader(line.text()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(
-          name
-              + ": a backslash followed by u starts a Unicode escape; write two backslashes instead");
+          "%s: line %d: a backslash followed by u starts a Unicode escape; write two backslashes instead"
+              .formatted(name, line.number()));
     }
-    requireDecoded(properties);
-    Map<String, String> values = new HashMap<>();
-    for (String key : properties.stringPropertyNames()) {
-      values.put(key, properties.getProperty(key).strip());
-    }
-    return values;
+    return properties;
   }
 
   /**
    * Refuses a line whose setting the decoding has destroyed. The message names the line by its
    * number, because the text may be a secret.
    */
-  private void requireDecoded(Properties properties) {
-    List<String> lines = text.lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      // If UTF-8 is appended to a file in UTF-16, it decodes as one long key without any ASCII.
-      boolean isMeaningless = properties.containsKey(line) && line.matches("\\P{ASCII}+");
-      if (isMeaningless || (isMalformed(line) && isMalformed(withoutComment(line)))) {
-        throw new UserError(
-            "%s: line %d is in the wrong encoding; save the file as UTF-8".formatted(name, i + 1));
-      }
+  private void requireDecoded(Line line) {
+    String text = line.text();
+    // If UTF-8 is appended to a file in UTF-16, it decodes as one long key without any ASCII.
+    boolean isMeaningless = text.charAt(0) > Byte.MAX_VALUE && text.matches("\\P{ASCII}+");
+    if (isMeaningless || (isMalformed(text) && isMalformed(withoutComment(text)))) {
+      throw new UserError(
+          "%s: line %d is in the wrong encoding; save the file as UTF-8"
+              .formatted(name, line.number()));
     }
   }
 
   private String withoutComment(String line) {
-    // Without (?s), a dot would not match U+0085, which ends no line of a properties file.
-    return line.replaceFirst(isEnvFile() ? "(?s)(^|\\h)#.*" : "(?s)^\\h*[#!].*", "");
+    return isEnvFile() ? line.replaceAll("(?md)(^|\\h)#[^\\n]*", "") : line;
   }
 
   /** The replacement character U+FFFD stands for malformed bytes. */

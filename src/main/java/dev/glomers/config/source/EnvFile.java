@@ -2,8 +2,14 @@ package dev.glomers.config.source;
 
 import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Secrets;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.ConfigValueConfigSource;
+import io.smallrye.config.EnvConfigSource;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a {@code .env} file, which other tools share, to a properties file with the same lines.
@@ -29,6 +35,47 @@ final class EnvFile {
 
   /** Matches the backslash of a text such as C:&#92;users, which is no valid Unicode escape. */
   private static final String FALSE_ESCAPE = "(?<!\\\\)(\\\\\\\\)*\\\\(?=u(?!\\p{XDigit}{4}))";
+
+  /** Finds a property by the name of its variable, as the source of the environment does. */
+  static final class Source extends EnvConfigSource implements ConfigValueConfigSource {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ConfigValueConfigSource file;
+
+    Source(ConfigValueConfigSource file, int ordinal) {
+      super(file.getProperties(), ordinal);
+      this.file = file;
+      Secrets.addEnvFile(file.getProperties());
+    }
+
+    @Override
+    public String getName() {
+      return file.getName();
+    }
+
+    @Override
+    public @Nullable ConfigValue getConfigValue(String property) {
+      String value = getValue(property);
+      if (value == null) {
+        return null;
+      }
+      // EnvConfigSource does not say which of the lines with this value it has matched.
+      String variable = Secrets.toVariableName(property);
+      ConfigValue line =
+          getConfigValueProperties().values().stream()
+              .filter(each -> value.equals(each.getValue()))
+              .max(
+                  Comparator.comparing(
+                      each -> Secrets.toVariableName(each.getName()).equals(variable)))
+              .orElseThrow();
+      return line.withName(property).withConfigSourceOrdinal(getOrdinal());
+    }
+
+    @Override
+    public Map<String, ConfigValue> getConfigValueProperties() {
+      return file.getConfigValueProperties();
+    }
+  }
 
   private EnvFile() {}
 

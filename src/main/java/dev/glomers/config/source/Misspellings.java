@@ -75,9 +75,8 @@ public final class Misspellings {
       if (known.contains(declaredName)) {
         continue;
       }
-      Optional<String> closest = Spelling.closestMatch(declaredName, known);
-      if (closest.isPresent() || name.matches(REMOVED_VARIABLES)) {
-        String advice = closest.map(match -> "; did you mean " + match + "?").orElse("");
+      String advice = Spelling.suggest(declaredName, known);
+      if (!advice.isEmpty() || name.matches(REMOVED_VARIABLES)) {
         throw new InvalidSettingException(variable + ": no such property" + advice);
       }
       warnings.add(variable + " matches no property and is ignored");
@@ -108,35 +107,25 @@ public final class Misspellings {
         file.isEnvFile() ? Secrets::toVariableName : UnaryOperator.identity();
     String correctStart = toKey.apply(PREFIX + ".");
     List<String> warnings = new ArrayList<>();
-    List<String> lines = file.text().lines().toList();
-    for (int index = 0; index < lines.size(); index++) {
-      String line = lines.get(index).strip();
-      if (line.startsWith("#") || line.startsWith("!")) {
-        continue;
-      }
-      if (endsWithSingleBackslash(line) && !lines.get(index).endsWith("\\")) {
+    for (ConfigFile.Line line : file.lines()) {
+      String text = line.text().strip();
+      if (ConfigFile.continues(text) && line.text().matches("(?s).*\\\\\\h+")) {
         warnings.add(
             "%s, line %d does not continue on the next line: remove the blank after its backslash"
-                .formatted(file.name(), index + 1));
+                .formatted(file.name(), line.number() + text.lines().count() - 1));
       }
-      boolean isContinuation = index > 0 && endsWithSingleBackslash(lines.get(index - 1).strip());
-      String key = keyOf(line);
-      if (isContinuation || toKey.apply(key).startsWith(correctStart)) {
+      String key = keyOf(text);
+      if (toKey.apply(key).startsWith(correctStart)) {
         continue;
       }
       Optional<String> intendedKey = intendedProperty(key).map(toKey);
       if (intendedKey.isPresent()) {
         warnings.add(
             "%s, line %d is ignored: '%s' is not a property; did you mean %s?"
-                .formatted(file.name(), index + 1, key, intendedKey.get()));
+                .formatted(file.name(), line.number(), key, intendedKey.get()));
       }
     }
     return warnings;
-  }
-
-  /** Two backslashes stand for one backslash in the value, and do not continue the line. */
-  private static boolean endsWithSingleBackslash(String line) {
-    return line.endsWith("\\") && !line.endsWith("\\\\");
   }
 
   /** Returns the text before the value of a line, without a prefix such as {@code %dev.}. */

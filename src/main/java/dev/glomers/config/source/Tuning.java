@@ -1,5 +1,8 @@
 package dev.glomers.config.source;
 
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.ConfigValueConfigSource;
+import io.smallrye.config.MapBackedConfigValueConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,9 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 public final class Tuning {
   private static final String LIST = "tuned-properties";
 
+  /** Stands between the file and the profile in the name of a source. */
+  static final String UNDER = " under %";
+
   private Tuning() {}
 
   /**
@@ -37,9 +43,9 @@ public final class Tuning {
         List<String> missing = new ArrayList<>(listedIn(file));
         for (Path neighbor : List.of(inEffect, original)) {
           Path shared = neighbor.resolveSibling(FileNames.SHARED);
-          Map<String, String> values = remove(sources, shared, profile, missing);
+          Map<String, ConfigValue> values = remove(sources, shared, profile, missing);
           if (missing.removeAll(values.keySet())) {
-            sources.add(source(shared + " under %" + profile, values, file.getOrdinal() - 1));
+            sources.add(source(shared + UNDER + profile, values, file.getOrdinal() - 1));
           }
         }
       }
@@ -61,21 +67,22 @@ public final class Tuning {
     }
     Map<String, String> values = new HashMap<>(source.getProperties());
     values.keySet().removeIf(key -> key.startsWith("%") && key.contains(".glomers."));
-    return source(source.getName(), values, source.getOrdinal());
+    return new MapBackedConfigSource(source.getName(), values, source.getOrdinal()) {};
   }
 
   /** Removes a profile's keys for some properties from a file's source, and returns the values. */
-  private static Map<String, String> remove(
+  private static Map<String, ConfigValue> remove(
       List<ConfigSource> sources, Path file, String profile, List<String> properties) {
-    Map<String, String> removed = new HashMap<>();
+    Map<String, ConfigValue> removed = new HashMap<>();
     for (int index = 0; index < sources.size(); index++) {
-      ConfigSource source = sources.get(index);
-      if (source.getName().equals(file.toString())) {
-        Map<String, String> rest = new HashMap<>(source.getProperties());
+      if (sources.get(index) instanceof ConfigValueConfigSource source
+          && source.getName().equals(file.toString())) {
+        Map<String, ConfigValue> rest = new HashMap<>(source.getConfigValueProperties());
         for (String property : properties) {
-          String value = rest.remove("%" + profile + "." + property);
+          ConfigValue value = rest.remove("%" + profile + "." + property);
           if (value != null) {
-            removed.put(property, value);
+            removed.put(
+                property, value.withName(property).withConfigSourceName(file + UNDER + profile));
           }
         }
         sources.set(index, source(source.getName(), rest, source.getOrdinal()));
@@ -84,8 +91,8 @@ public final class Tuning {
     return removed;
   }
 
-  private static ConfigSource source(String name, Map<String, String> values, int ordinal) {
-    return new MapBackedConfigSource(name, values, ordinal) {};
+  private static ConfigSource source(String name, Map<String, ConfigValue> values, int ordinal) {
+    return new MapBackedConfigValueConfigSource(name, values, ordinal) {};
   }
 
   /** Returns the names that a profile's file lists in {@code tuned-properties}. */

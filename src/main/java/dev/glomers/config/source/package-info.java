@@ -7,7 +7,8 @@
  * help of {@link dev.glomers.config.source.FileNames} and {@code WorkingDirectory}, and reads each
  * {@link dev.glomers.config.source.ConfigFile}. {@link dev.glomers.config.source.Profiles} reads
  * from the files which profiles exist and which are requested. {@link
- * dev.glomers.config.source.Tuning} gives a part's file its values from the shared file.
+ * dev.glomers.config.source.Tuning} gives a part's file its values from the shared file. {@link
+ * dev.glomers.config.source.ValueLines} finds the line of a refused value.
  *
  * <p>{@link dev.glomers.config.source.ChallengeDefaults} supplies the defaults that depend on the
  * challenge, and {@link dev.glomers.config.source.Misspellings} reports the settings that would

@@ -6,19 +6,34 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a process failed. An error that the user can correct takes one message; any other
  * exception is a bug and gets its full stack trace.
  */
 public final class ErrorReport {
-  /** Matches SmallRye Config's message about an unknown property, with its name and its source. */
-  private static final String UNKNOWN_PROPERTY = "(\\S+) in (.*) does not map to any root";
+  /**
+   * One mistake of the user.
+   *
+   * @param property the property that is at fault, or null if the mistake concerns none
+   * @param isUnknown whether the property's name is at fault, rather than its value
+   */
+  public record Problem(String message, @Nullable String property, boolean isUnknown) {}
+
+  /** Matches the start of a message of SmallRye Config, up to the name of the property. */
+  private static final Pattern PROPERTY =
+      Pattern.compile(
+          "SRCFG\\d+: (?:The config property |Could not .* property |Recursive .* for )?(\\S+)");
+
+  /** Matches SmallRye Config's message about an unknown property, with its name. */
+  private static final String UNKNOWN_PROPERTY = "(\\S+) in .* does not map to any root";
 
   /**
    * Matches SmallRye Config's message about a malformed value. The groups are the property's name,
@@ -55,46 +70,68 @@ public final class ErrorReport {
    * can correct. Returns empty if the failure is a bug.
    */
   public static Optional<String> userMessage(Throwable failure) {
+    return problemsOf(failure).stream().map(Problem::message).reduce((a, b) -> a + "; " + b);
+  }
+
+  /** Returns the mistakes of which the {@link #userMessage} consists. */
+  public static List<Problem> problemsOf(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UserFacing || cause instanceof ConfigurationException) {
+        // An exception of another type names a property through its cause.
+        Throwable refusal = cause.getCause() == null ? cause : cause.getCause();
+        String property =
+            refusal instanceof InvalidSettingException invalid ? invalid.property() : null;
+        return List.of(new Problem(String.valueOf(cause.getMessage()), property, false));
+      }
       if (cause instanceof ConfigValidationException invalid) {
         IntStream indexes = IntStream.range(0, invalid.getProblemCount());
-        return Optional.of(rewordAll(indexes.mapToObj(i -> invalid.getProblem(i).getMessage())));
+        return rewordAll(indexes.mapToObj(i -> invalid.getProblem(i).getMessage()));
       }
       // If Quarkus finds a malformed @ConfigProperty at startup, its ConfigurationException lacks
       // the value. The wrapper of that exception has the details as suppressed exceptions.
       Stream<String> suppressed = Stream.of(cause.getSuppressed()).map(Throwable::toString);
-      String details = rewordAll(suppressed.filter(text -> text.contains("The config property")));
+      List<Problem> details =
+          rewordAll(suppressed.filter(text -> text.contains("The config property")));
       if (cause.getCause() instanceof ConfigurationException && !details.isEmpty()) {
-        return Optional.of(details);
+        return details;
       }
       if (String.valueOf(cause.getMessage()).startsWith(CYCLE_CODE)) {
-        return Optional.of(rewordConfigProblem(cause.toString()));
+        return List.of(rewordConfigProblem(cause.toString()));
       }
       if (cause instanceof OutOfMemoryError) {
-        return Optional.of("out of memory: make the test smaller, or " + HeapAdvice.remedy());
+        return only("out of memory: make the test smaller, or " + HeapAdvice.remedy());
       }
       if (cause instanceof AccessDeniedException denied) {
-        return Optional.of("you have no permission to access " + denied.getFile());
+        return only("you have no permission to access " + denied.getFile());
       }
       if (cause instanceof IOException) {
-        return Optional.of(cause.toString());
-      }
-      if (cause instanceof UserFacing || cause instanceof ConfigurationException) {
-        return Optional.ofNullable(cause.getMessage());
+        return only(cause.toString());
       }
     }
-    return Optional.empty();
+    return List.of();
   }
 
-  private static String rewordAll(Stream<String> problems) {
-    return String.join("; ", problems.map(ErrorReport::rewordConfigProblem).distinct().toList());
+  private static List<Problem> only(String message) {
+    return List.of(new Problem(message, null, false));
+  }
+
+  private static List<Problem> rewordAll(Stream<String> problems) {
+    return problems.map(ErrorReport::rewordConfigProblem).distinct().toList();
   }
 
   /**
    * Rewords one message of SmallRye Config for a user. A message of an unknown form only loses its
    * exception class names, error codes and line breaks. Secrets become references.
    */
-  public static String rewordConfigProblem(String problem) {
+  public static Problem rewordConfigProblem(String problem) {
+    Matcher name = PROPERTY.matcher(problem);
+    return new Problem(
+        reword(problem),
+        name.find() ? name.group(1) : null,
+        problem.matches(".*" + UNKNOWN_PROPERTY));
+  }
+
+  private static String reword(String problem) {
     String text =
         Secrets.concealWhole(problem)
             .replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "")
@@ -114,7 +151,7 @@ public final class ErrorReport {
         .replaceFirst(
             "Recursive expression .* for (\\S+)", "$1: the value must not refer to itself")
         .replaceFirst("Could not expand value (\\S+) in property (\\S+)", "$2: $1 is not set")
-        .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2");
+        .replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1");
   }
 
   /** Turns a converter's reason into a way to write the value. An unknown reason stays as it is. */

@@ -11,6 +11,11 @@ public final class Spelling {
 
   private Spelling() {}
 
+  /** Returns the end of a message that suggests the closest match, or "" if there is none. */
+  public static String suggest(String name, Collection<String> known) {
+    return closestMatch(name, known).map(match -> "; did you mean " + match + "?").orElse("");
+  }
+
   /**
    * Returns the candidate with the smallest edit distance from the input, ignoring case. The first
    * candidate wins a tie. Returns empty if every candidate is more than two edits away. An edit

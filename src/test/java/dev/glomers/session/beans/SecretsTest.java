@@ -132,8 +132,10 @@ class SecretsTest {
     writeEnvFile("MY_PIN=" + secret);
 
     assertThatThrownBy(() -> readPin(Integer.class))
-        .hasMessage("my.pin: cannot read \"${MY_PIN}\": write an integer such as 500");
-    assertThatThrownBy(() -> readPin(URI.class)).hasMessage("my.pin: cannot read \"${MY_PIN}\"");
+        .hasMessageEndingWith(
+            ".env: line 1: my.pin: cannot read \"${MY_PIN}\": write an integer such as 500");
+    assertThatThrownBy(() -> readPin(URI.class))
+        .hasMessageEndingWith(".env: line 1: my.pin: cannot read \"${MY_PIN}\"");
   }
 
   private void readPin(Class<?> type) throws Exception {
@@ -194,7 +196,8 @@ class SecretsTest {
     Secrets.addEnvFile(Map.of("OTHER_KEYS", "madeUpFirstKey,madeUpSecondKey"));
 
     assertThat(Secrets.concealIn("Bearer madeUpFirstKey")).isEqualTo("Bearer ${OTHER_KEYS}");
-    assertThat(ErrorReport.rewordConfigProblem("my.madeUpFirstKey")).isEqualTo("my.madeUpFirstKey");
+    assertThat(ErrorReport.rewordConfigProblem("my.madeUpFirstKey").message())
+        .isEqualTo("my.madeUpFirstKey");
   }
 
   @Test

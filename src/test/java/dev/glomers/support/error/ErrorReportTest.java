@@ -80,7 +80,7 @@ class ErrorReportTest {
     Config config = new SmallRyeConfigBuilder().withDefaultValue("a", value).build();
     Throwable failure = catchThrowable(() -> config.getValue("a", String[].class));
 
-    assertThat(ErrorReport.rewordConfigProblem(failure.getMessage()))
+    assertThat(ErrorReport.rewordConfigProblem(failure.getMessage()).message())
         .isEqualTo("a: the value is missing");
   }
 
@@ -91,7 +91,7 @@ class ErrorReportTest {
     Converter<String> knowsNoValue = text -> null;
     Throwable failure = catchThrowable(() -> config.getValue("a", knowsNoValue));
 
-    assertThat(ErrorReport.rewordConfigProblem(failure.getMessage()))
+    assertThat(ErrorReport.rewordConfigProblem(failure.getMessage()).message())
         .contains("property a ", '"' + value + '"')
         .doesNotContain("missing");
   }

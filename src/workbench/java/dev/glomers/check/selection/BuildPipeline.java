@@ -11,6 +11,7 @@ import dev.glomers.injection.resolution.InjectionException;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.part.Refusals;
 import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.nodes.MisnamedProgram;
 import dev.glomers.session.nodes.NodesUnderTest;
@@ -80,6 +81,8 @@ final class BuildPipeline implements AutoCloseable {
       return untested(e, e.output());
     } catch (UserError | InjectionException | IOException | UncheckedIOException e) {
       return untested(e, List.of());
+    } catch (RuntimeException e) {
+      throw Refusals.locateOption(part, e);
     }
   }
 

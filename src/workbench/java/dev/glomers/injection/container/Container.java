@@ -74,7 +74,8 @@ public final class Container {
 
   private InjectionException startFailed(Throwable failure) {
     return InjectionException.startFailed(
-        failure, graph.omissions().stream().map(Omission::description).toList());
+        graph.config().locate(failure),
+        graph.omissions().stream().map(Omission::description).toList());
   }
 
   public Challenge challenge() {

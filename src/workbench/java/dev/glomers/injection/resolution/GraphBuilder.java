@@ -57,7 +57,13 @@ public final class GraphBuilder {
   public static BeanGraph ofNamedChallenge(
       BeanCatalog catalog, Part part, String name, StartMode mode) {
     GraphBuilder builder = new GraphBuilder(catalog, part, mode);
-    return builder.build(builder.resolver.challengeNamed(name));
+    Bean challenge;
+    try {
+      challenge = builder.resolver.challengeNamed(name);
+    } catch (InjectionException e) {
+      throw name.equals(part.challenge()) ? e.withLineIn(part) : e;
+    }
+    return builder.build(challenge);
   }
 
   /**

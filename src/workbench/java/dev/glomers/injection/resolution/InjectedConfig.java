@@ -3,6 +3,8 @@ package dev.glomers.injection.resolution;
 import dev.glomers.injection.discovery.BuiltInBean.Kind;
 import dev.glomers.injection.discovery.InjectionPoint;
 import dev.glomers.part.Part;
+import dev.glomers.part.Refusals;
+import dev.glomers.support.error.InvalidSettingException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.Map;
@@ -21,6 +23,13 @@ public final class InjectedConfig {
 
   public SmallRyeConfig all() {
     return part.configuration();
+  }
+
+  /** Adds the line to the failure of a bean that has refused the value of a property. */
+  public Throwable locate(Throwable failure) {
+    return failure instanceof InvalidSettingException invalid
+        ? Refusals.locate(part, invalid)
+        : failure;
   }
 
   /** Returns the value for an injection point whose type is a {@code @ConfigMapping} interface. */

@@ -1,5 +1,8 @@
 package dev.glomers.injection.resolution;
 
+import dev.glomers.part.InvalidPartException;
+import dev.glomers.part.Part;
+import dev.glomers.part.Refusals;
 import dev.glomers.runtime.watchdog.NodeStack;
 import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.error.UserFacing;
@@ -35,6 +38,12 @@ public final class InjectionException extends NoSuchElementException implements 
     super(message, cause);
   }
 
+  /** Returns this failure with the line that selects a part's challenge. */
+  InjectionException withLineIn(Part part) {
+    return new InjectionException(
+        Refusals.locate(part, "glomers.challenge", PREFIX + problem()), this);
+  }
+
   /** Returns the message without the name of the property. */
   public String problem() {
     return String.valueOf(getMessage()).replace(PREFIX, "");
@@ -66,7 +75,9 @@ public final class InjectionException extends NoSuchElementException implements 
   /** Reports a failure. If the cause already names an invalid property, its message is kept. */
   static InjectionException causedBy(Throwable cause, String problem) {
     boolean namesProperty =
-        cause instanceof InvalidSettingException || cause instanceof InjectionException;
+        cause instanceof InvalidSettingException
+            || cause instanceof InvalidPartException
+            || cause instanceof InjectionException;
     return new InjectionException(
         namesProperty ? String.valueOf(cause.getMessage()) : PREFIX + problem, cause);
   }

@@ -18,6 +18,7 @@ import dev.glomers.output.report.SweepReport;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
+import dev.glomers.part.Refusals;
 import dev.glomers.session.ChallengeGuide;
 import dev.glomers.session.NodeLauncher;
 import dev.glomers.session.RunProgress;
@@ -128,7 +129,12 @@ public final class ProcessSession {
     List<TestCase> testCases = planTests(parts);
     report.expect(testCases, settings.runsPerTest());
     for (TestCase testCase : testCases) {
-      Sweep sweep = runTest(testCase, testCase.fileSuffix(isChallenge || spec.selectsAllParts()));
+      Sweep sweep;
+      try {
+        sweep = runTest(testCase, testCase.fileSuffix(isChallenge || spec.selectsAllParts()));
+      } catch (RuntimeException e) {
+        throw Refusals.locateOption(testCase.part(), e);
+      }
       report.add(sweep);
       if (isChallenge && !sweep.verdict().allowsProgress()) {
         break;

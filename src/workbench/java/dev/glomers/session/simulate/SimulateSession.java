@@ -9,6 +9,7 @@ import dev.glomers.output.report.SweepReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
+import dev.glomers.part.Refusals;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.ChallengeGuide;
 import dev.glomers.session.StuckNodeGuard;
@@ -210,9 +211,14 @@ public final class SimulateSession {
   private void skipIfMisconfigured(Part part, Runnable step) {
     try {
       step.run();
-    } catch (NoSuchElementException | ConfigValidationException e) {
+    } catch (RuntimeException e) {
+      RuntimeException failure = Refusals.locateOption(part, e);
+      if (!(failure instanceof NoSuchElementException
+          || failure instanceof ConfigValidationException)) {
+        throw failure;
+      }
       String message =
-          ErrorReport.userMessage(ProcessConfig.explain(e, /* isOfCommand= */ true))
+          ErrorReport.userMessage(ProcessConfig.explainMissingMapping(failure))
               .orElseThrow(() -> e);
       Notice.print(part + " cannot run: " + message);
       misconfiguredCount++;

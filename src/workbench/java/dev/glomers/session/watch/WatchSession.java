@@ -8,7 +8,9 @@ import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.output.page.VisualizerServer;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.part.Refusals;
 import dev.glomers.part.Solution;
 import dev.glomers.session.beans.CloneBuild;
 import dev.glomers.session.nodes.SimulatedModule;
@@ -128,6 +130,11 @@ public final class WatchSession {
     if (!address.needsModule()) {
       CloneBuild.requireCurrent();
     }
-    return SimulatedRun.of(address, PartSelector::lookUpOne, module);
+    Part part = PartSelector.lookUpOne(address.part());
+    try {
+      return SimulatedRun.of(address, name -> part, module);
+    } catch (RuntimeException e) {
+      throw Refusals.locateOption(part, e);
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.glomers.simulation.fault;
 
+import dev.glomers.part.InvalidOptionException;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.text.Spelling;
 import java.util.List;
 
@@ -19,22 +19,24 @@ public final class FaultOptions {
    */
   public static void validate(OfficialTest test, List<String> supported) {
     for (String id : test.nemesis()) {
-      requireSupported("glomers.part.nemesis", id, supported);
+      requireSupported("nemesis", id, id, supported);
     }
     for (String occurrence : test.find(TestOption.FAULTS).orElse(List.of())) {
       String id = occurrence.split(" ", 2)[0];
-      requireSupported("glomers.part.faults", id, supported);
+      requireSupported("faults", occurrence, id, supported);
       if (!occurrence.matches("\\S+ \\d+")) {
-        throw new InvalidSettingException(
-            "glomers.part.faults: %s needs a number: the fault's first occurrence is '%s 0'"
-                .formatted(occurrence, id));
+        throw new InvalidOptionException(
+            "faults",
+            occurrence,
+            "%s needs a number: the fault's first occurrence is '%s 0'".formatted(occurrence, id));
       }
     }
   }
 
-  private static void requireSupported(String property, String id, List<String> supported) {
+  private static void requireSupported(
+      String option, String value, String id, List<String> supported) {
     if (!supported.contains(id)) {
-      throw new InvalidSettingException(property + ": " + whyUnsupported(id, supported));
+      throw new InvalidOptionException(option, value, whyUnsupported(id, supported));
     }
   }
 

@@ -2,8 +2,9 @@ package dev.glomers.simulation.logging;
 
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.Part;
+import dev.glomers.part.Refusals;
+import dev.glomers.support.error.InvalidSettingException;
 import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.ConfigValidationException.Problem;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.Collections;
 import java.util.HashMap;
@@ -101,8 +102,11 @@ final class LogSettings {
     try {
       return LogContext.getLogContext().getLevelForName(name.strip().toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      String message = property + ": " + name + " is not a log level such as DEBUG, INFO or WARN";
-      throw new ConfigValidationException(new Problem[] {new Problem(message)});
+      RuntimeException refusal =
+          new InvalidSettingException(
+              property, name + " is not a log level such as DEBUG, INFO or WARN");
+      Part part = CurrentPart.get();
+      throw part == null ? refusal : Refusals.locate(part, refusal);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.glomers.simulation.network;
 
-import dev.glomers.support.error.InvalidSettingException;
+import dev.glomers.part.InvalidOptionException;
 import java.util.random.RandomGenerator;
 
 /** The probability distribution of message latencies, as {@code --latency-dist} selects it. */
@@ -26,8 +26,8 @@ public interface LatencyDistribution {
           random -> toNanos((long) (-meanMillis * Math.log(1 - random.nextDouble())));
       case "jdk-exponential" -> random -> toNanos((long) (meanMillis * random.nextExponential()));
       default ->
-          throw new InvalidSettingException(
-              "glomers.part.latency-dist: " + name + " is not constant, uniform or exponential");
+          throw new InvalidOptionException(
+              "latency-dist", name, name + " is not constant, uniform or exponential");
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.glomers.workload.catalog;
 
+import dev.glomers.part.InvalidOptionException;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.support.error.UserFacing;
 import dev.glomers.support.text.Spelling;
@@ -158,15 +159,17 @@ public final class Workloads {
         Spelling.closestMatch(name, names)
             .map(suggestion -> "; did you mean " + suggestion + "?")
             .orElse("; the workloads are " + String.join(", ", names));
-    return new UnknownWorkloadException("glomers.part.workload: no workload " + name + hint);
+    return new UnknownWorkloadException(
+        new InvalidOptionException("workload", name, "no workload " + name + hint));
   }
 
   private static final class UnknownWorkloadException extends NoSuchElementException
       implements UserFacing {
     private static final long serialVersionUID = 1L;
 
-    UnknownWorkloadException(String message) {
-      super(message);
+    UnknownWorkloadException(InvalidOptionException cause) {
+      super(cause.getMessage());
+      initCause(cause);
     }
   }
 }

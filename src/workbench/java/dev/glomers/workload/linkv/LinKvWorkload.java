@@ -3,10 +3,10 @@ package dev.glomers.workload.linkv;
 import dev.glomers.history.JepsenForm;
 import dev.glomers.history.Operation;
 import dev.glomers.history.Outcome;
+import dev.glomers.part.InvalidOptionException;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;
@@ -87,8 +87,10 @@ public final class LinKvWorkload implements Workload {
     this.groupSize = 2 * nodeCount;
     int threadCount = context.test().clients();
     if (threadCount % groupSize != 0) {
-      throw new InvalidSettingException(
-          "glomers.part.concurrency: lin-kv needs a multiple of %d (twice the node count), not %d"
+      throw new InvalidOptionException(
+          "concurrency",
+          context.test().concurrency(),
+          "lin-kv needs a multiple of %d (twice the node count), not %d"
               .formatted(groupSize, threadCount));
     }
     for (int i = 0; i < threadCount / groupSize; i++) {

@@ -1,6 +1,6 @@
 package dev.glomers.workload.set;
 
-import dev.glomers.support.error.InvalidSettingException;
+import dev.glomers.part.InvalidOptionException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +48,10 @@ final class Topologies {
       case "tree3" -> tree(3);
       case "tree4" -> tree(4);
       default ->
-          throw new InvalidSettingException(
-              "glomers.part.topology: unknown topology "
+          throw new InvalidOptionException(
+              "topology",
+              topology,
+              "unknown topology "
                   + topology
                   + "; the topologies are grid, line, total, tree, tree2, tree3, tree4");
     };

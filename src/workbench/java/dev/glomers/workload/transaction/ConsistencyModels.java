@@ -17,7 +17,7 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.INCOMPATIBLE
 import static dev.glomers.workload.transaction.TransactionAnomalies.INTERNAL;
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_UPDATE;
 
-import dev.glomers.support.error.InvalidSettingException;
+import dev.glomers.part.InvalidOptionException;
 import dev.glomers.workload.AnomalyKind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -176,8 +176,10 @@ public final class ConsistencyModels {
       // The list leaves out Adya's level numbers, which are synonyms.
       List<String> knownModels =
           FORBIDDEN_BY_MODEL.keySet().stream().filter(name -> !name.contains("PL-")).toList();
-      throw new InvalidSettingException(
-          "glomers.part.consistency-models: unknown model %s; the known models are %s"
+      throw new InvalidOptionException(
+          "consistency-models",
+          model,
+          "unknown model %s; the known models are %s"
               .formatted(model, String.join(", ", knownModels)));
     }
     return kinds;
