@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,8 +28,27 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
    *
    * @param key the whole key, such as {@code 3b.go}, or an empty string if the value comes from the
    *     command line
+   * @param location the file and the line, for a message
    */
-  public record Setting(String key, String value) {}
+  public record Setting(String key, String value, String location) {
+    /** Creates a setting that is in no file. */
+    Setting(String value) {
+      this("", value, "");
+    }
+
+    /** A setting stays the same when its line moves. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Setting setting
+          && key.equals(setting.key)
+          && value.equals(setting.value);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(key, value);
+    }
+  }
 
   /** Returns the settings that select a program of the command line. */
   public static ProgramSettings of(Path root, UserProgram program) {
@@ -41,16 +61,16 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     if (!isCommand && !program.isSource() && !value.contains("/")) {
       value = "./" + value; // If the file is missing, a command of the same name must not run.
     }
-    settings.put(program.option().substring("--".length()), new Setting("", value));
+    settings.put(program.option().substring("--".length()), new Setting(value));
     if (program.binary() != null) {
-      settings.put("bin", new Setting("", program.binary()));
+      settings.put("bin", new Setting(program.binary()));
     }
     if (!program.arguments().isEmpty()) {
       List<String> arguments =
           program.arguments().stream()
               .map(word -> program.isSource() ? word : relativeIfFileIn(root, word))
               .toList();
-      settings.put("args", new Setting("", ShellWords.join(arguments)));
+      settings.put("args", new Setting(ShellWords.join(arguments)));
     }
     return new ProgramSettings(root, settings);
   }
@@ -69,7 +89,7 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
   /** Does the same as {@link #ofJavaSolution}, for a challenge whose source file is known. */
   public static ProgramSettings ofBean(Path root, Path file) {
     return new ProgramSettings(
-        root, Map.of("source", new Setting("", root.relativize(file).toString())));
+        root, Map.of("source", new Setting(root.relativize(file).toString())));
   }
 
   /** Returns the program, with paths that are relative to the working directory. */
@@ -97,7 +117,7 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     if (go != null && other != null) {
       throw new UserError(
           "%s: the keys %s and %s both name a program; remove one of them"
-              .formatted(ProjectFile.NAME, go.key(), other.key()));
+              .formatted(other.location(), go.key(), other.key()));
     }
   }
 
@@ -130,7 +150,8 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     if (setting != null && !setting.key().isEmpty()) {
       throw new UserError(
           "%s: %s=%s: %s. %s"
-              .formatted(ProjectFile.NAME, setting.key(), setting.value(), problem, cure(setting)));
+              .formatted(
+                  setting.location(), setting.key(), setting.value(), problem, cure(setting)));
     }
   }
 

@@ -1,12 +1,14 @@
 package dev.glomers.session.project;
 
 import dev.glomers.config.source.ConfigFile;
+import dev.glomers.config.source.ValueLines;
 import dev.glomers.part.Parts;
 import dev.glomers.session.project.ProgramSettings.Setting;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.ShellWords;
 import dev.glomers.support.text.Spelling;
+import io.smallrye.config.ConfigValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -45,13 +47,17 @@ public final class ProjectFile {
   private final List<String> partNames;
   private final Path root;
   private final String text;
-  private final Map<String, String> values;
+  private final Map<String, Setting> settingsByKey = new TreeMap<>();
 
   private ProjectFile(List<String> partNames, Path root, String text) {
     this.partNames = partNames;
     this.root = root;
     this.text = text;
-    values = new TreeMap<>(new ConfigFile(NAME, text).toSource(0).getProperties());
+    for (ConfigValue line : new ConfigFile(NAME, text).parse()) {
+      settingsByKey.put(
+          line.getName(),
+          new Setting(line.getName(), line.getValue(), ValueLines.locationOf(line)));
+    }
   }
 
   /** Returns the nearest directory of the repository that has the file, or else the given one. */
@@ -95,7 +101,7 @@ public final class ProjectFile {
         "%s is larger than the limit of %d MB".formatted(path, MAX_MEGABYTES));
     ProjectFile file = new ProjectFile(partNames, root, ConfigFile.read(path).text());
     file.requireKnownKeys();
-    file.values.forEach(ProjectFile::requireUsableValue);
+    file.settingsByKey.values().forEach(ProjectFile::requireUsableValue);
     file.programs().forEach(ProgramSettings::requireOneProgram);
     return file;
   }
@@ -105,23 +111,26 @@ public final class ProjectFile {
     for (String part : partNames) {
       prefixesOf(part).forEach(prefix -> SETTINGS.forEach(name -> known.add(prefix + name)));
     }
-    for (String key : values.keySet()) {
+    for (Setting setting : settingsByKey.values()) {
+      String key = setting.key();
       if (!known.contains(key)) {
         String advice =
             Spelling.closestMatch(key, known)
                 .map(match -> "did you mean " + match + "?")
                 .orElse("a key looks like 3d.go, and ends with " + String.join(", ", SETTINGS));
-        throw new UserError("%s: unknown key: %s; %s".formatted(NAME, key, advice));
+        throw new UserError("%s: unknown key: %s; %s".formatted(setting.location(), key, advice));
       }
     }
   }
 
   /** A value ends up in paths and commands, which cannot hold every character. */
-  private static void requireUsableValue(String key, String value) {
+  private static void requireUsableValue(Setting setting) {
     try {
-      Path unused = Path.of(value);
+      Path unused = Path.of(setting.value());
     } catch (InvalidPathException e) {
-      throw new UserError("%s: the value of %s is invalid: %s".formatted(NAME, key, e.getReason()));
+      throw new UserError(
+          "%s: the value of %s is invalid: %s"
+              .formatted(setting.location(), setting.key(), e.getReason()));
     }
   }
 
@@ -163,7 +172,7 @@ public final class ProjectFile {
             .toList()) {
       Map<String, Setting> overrides = settingsWithPrefix(prefix);
       // The arguments and the build of a program do not fit a program of another kind.
-      if (changesKind(settings, overrides) || values.containsKey(prefix + "program")) {
+      if (changesKind(settings, overrides) || settingsByKey.containsKey(prefix + "program")) {
         settings.clear();
       }
       // The source file of one program says nothing about another.
@@ -183,9 +192,9 @@ public final class ProjectFile {
   private Map<String, Setting> settingsWithPrefix(String prefix) {
     Map<String, Setting> settings = new TreeMap<>();
     for (String name : SETTINGS) {
-      String value = values.get(prefix + name);
-      if (value != null) {
-        settings.put(name, new Setting(prefix + name, value));
+      Setting setting = settingsByKey.get(prefix + name);
+      if (setting != null) {
+        settings.put(name, setting);
       }
     }
     Setting program = settings.remove("program");
@@ -195,9 +204,11 @@ public final class ProjectFile {
       for (int i = 0; i < words.size(); i += 2) {
         UserError.throwUnless(
             words.get(i).matches("--(go|cargo|bin)") && i + 1 < words.size(),
-            "%s: %s takes options such as --cargo . --bin echo".formatted(NAME, program.key()));
+            "%s: %s takes options such as --cargo . --bin echo"
+                .formatted(program.location(), program.key()));
         settings.put(
-            words.get(i).substring("--".length()), new Setting(program.key(), words.get(i + 1)));
+            words.get(i).substring("--".length()),
+            new Setting(program.key(), words.get(i + 1), program.location()));
       }
     }
     return settings;
