@@ -38,6 +38,12 @@ class LayoutTest {
   }
 
   @Test
+  void lineOfAFileStaysWithItsNumber() {
+    assertThat(layout.wrap("", 0, "config/application-ids.properties: line 26: a"))
+        .containsExactly("config/application-ids.properties:", "line 26: a");
+  }
+
+  @Test
   void wideCharacterFillsTwoColumns() {
     assertThat(layout.wrap("", 0, WIDE_CHARACTER.repeat(21)))
         .containsExactly(WIDE_CHARACTER.repeat(20), WIDE_CHARACTER);

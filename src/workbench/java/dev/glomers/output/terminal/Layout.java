@@ -24,8 +24,8 @@ public record Layout(int width) {
   /** Matches a line's indentation and, as group 1, a time such as {@code 5.759 s} after it. */
   private static final Pattern INDENT_AND_TIME = Pattern.compile(" *(\\d+\\.\\d+ s {2,})?");
 
-  /** Matches the space between a number and its unit of time. */
-  private static final Pattern SPACE_BEFORE_UNIT = Pattern.compile("(?<=\\d) m?s\\b");
+  /** Matches the space between a number and its unit of time, or before the number of a line. */
+  private static final Pattern BINDING_SPACE = Pattern.compile("(?<=\\d) m?s\\b|(?<=: line) \\d");
 
   /** Returns the layout for the output of this process. */
   public static Layout current() {
@@ -121,7 +121,7 @@ public record Layout(int width) {
   /** Splits a text after spaces and after the commas of JSON, but not within a JSON string. */
   private static List<String> tokens(String text) {
     List<String> tokens = new ArrayList<>();
-    Matcher unit = SPACE_BEFORE_UNIT.matcher(text).useTransparentBounds(true);
+    Matcher binding = BINDING_SPACE.matcher(text).useTransparentBounds(true);
     int tokenStart = 0;
     int jsonDepth = 0;
     boolean inString = false;
@@ -138,7 +138,7 @@ public record Layout(int width) {
       } else if (character == '}' || character == ']') {
         jsonDepth = Math.max(0, jsonDepth - 1);
       } else if (character == ' ' || (character == ',' && jsonDepth > 0)) {
-        if (!text.startsWith(" ", i + 1) && !unit.region(i, text.length()).lookingAt()) {
+        if (!text.startsWith(" ", i + 1) && !binding.region(i, text.length()).lookingAt()) {
           tokens.add(text.substring(tokenStart, i + 1));
           tokenStart = i + 1;
         }
