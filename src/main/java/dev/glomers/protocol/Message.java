@@ -2,13 +2,6 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.text.JsonReader;
-import dev.glomers.protocol.text.JsonReader.ValueReader;
-import dev.glomers.protocol.text.JsonTypeException;
-import dev.glomers.protocol.text.JsonTypeException.Problem;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,84 +56,6 @@ public record Message(
    */
   public <T> T body(Class<T> bodyClass) {
     return ValueReaders.read(line, bodyOffset, bodyLength, ValueReaders.forBody(bodyClass));
-  }
-
-  /**
-   * Returns the body as a record under a closed schema, as Maelstrom's clients read a reply: the
-   * body may contain only the record's fields and the three reserved fields.
-   *
-   * @throws IllegalArgumentException if the body violates the schema. The cause is a {@link
-   *     JsonTypeException}, unless the body is not even well-formed JSON.
-   */
-  public <R extends Record> R closedBody(Class<R> bodyClass) {
-    RecordReader.Builder builder = ValueReaders.forRecord(bodyClass).newBuilder();
-    try {
-      readClosedBody(builder::readField);
-      return bodyClass.cast(builder.build());
-    } catch (IOException e) {
-      throw violation(e);
-    }
-  }
-
-  /**
-   * Returns the value of one required field under a closed schema: the body may contain only that
-   * field and the three reserved fields.
-   *
-   * @throws IllegalArgumentException if the body violates the schema, as {@link #closedBody(Class)}
-   *     does
-   */
-  public <R> R closedBody(String fieldName, ValueReader<R> valueReader) {
-    List<R> values = new ArrayList<>();
-    try {
-      readClosedBody(
-          (name, reader) -> name.equals(fieldName) && values.add(valueReader.read(reader)));
-    } catch (IOException e) {
-      throw violation(e);
-    }
-    if (values.isEmpty()) {
-      throw violation(JsonTypeException.missingField(fieldName));
-    }
-    return values.get(values.size() - 1);
-  }
-
-  /** Reads the fields that a closed schema allows apart from the reserved ones. */
-  private interface SchemaFields {
-    /** Reads a field's value and returns true, or returns false if the schema lacks the field. */
-    boolean read(String name, JsonReader reader) throws IOException;
-  }
-
-  private void readClosedBody(SchemaFields fields) throws IOException {
-    boolean hasTrailingValue =
-        JsonReader.read(
-            line,
-            bodyOffset,
-            bodyLength,
-            reader -> {
-              reader.forEachField(
-                  name -> {
-                    if (!fields.read(name, reader)) {
-                      requireReservedField(name, reader);
-                    }
-                  });
-              return reader.skipTrailingValue();
-            });
-    if (hasTrailingValue) {
-      throw new JsonTypeException("more than one JSON value");
-    }
-  }
-
-  /** Throws unless the field is {@code type}, {@code in_reply_to} or an integer {@code msg_id}. */
-  private static void requireReservedField(String name, JsonReader reader)
-      throws JsonTypeException {
-    switch (name) {
-      case "type", "in_reply_to" -> {}
-      case "msg_id" -> reader.skipInteger();
-      default -> throw new JsonTypeException(Problem.UNKNOWN_FIELD, "not in the protocol");
-    }
-  }
-
-  private static IllegalArgumentException violation(IOException cause) {
-    return new IllegalArgumentException(cause.getMessage(), cause);
   }
 
   @Override

@@ -193,7 +193,8 @@ class UnusualValuesTest {
 
     assertThatThrownBy(
             () ->
-                message.closedBody(
+                ClosedSchema.readField(
+                    message,
                     "value",
                     reader -> {
                       throw new StackOverflowError();

@@ -1,5 +1,6 @@
 package dev.glomers.workload;
 
+import dev.glomers.protocol.ClosedSchema;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class Schema {
    * @throws IllegalArgumentException if the reply is malformed; the message names the broken rule
    */
   public static <R> R readPayload(Message reply, String field, JsonReader.ValueReader<R> parser) {
-    return reply.closedBody(field, parser);
+    return ClosedSchema.readField(reply, field, parser);
   }
 
   /** Reads each element of a JSON array. Like Maelstrom, it takes null as an empty array. */

@@ -59,15 +59,6 @@ public final class Codec {
   }
 
   /**
-   * Decodes a line of the simulated network. Such a line fills its array, is well-formed JSON with
-   * the body as its last field, and has known addresses, so it need not be validated.
-   */
-  public static Message decode(String src, String dest, byte[] line) {
-    Message message = HeaderScanner.scan(src, dest, line);
-    return message != null ? message : decode(line, 0, line.length);
-  }
-
-  /**
    * Appends a message as one line, including the line break. {@link MessageType} derives the
    * message's type from the class of the body. {@link ReservedFields} has the rule for a body that
    * declares a reserved field itself.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.protocol.ClosedSchema;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
 import java.util.Arrays;
@@ -77,13 +78,15 @@ class HeaderScannerTest {
   @ValueSource(strings = {"[1,", "[1]]", "[1]}, {\"x\": [2]", "[1], \"more\": 2", "x"})
   void closedBodyRejectsAMalformedBodyThatTheScannerHasNotRead(String messages) {
     byte[] line = encode(null, 5L, Json.ofTrustedText(messages));
-    assertThatThrownBy(() -> Codec.decode("n1", "c2", line).closedBody(ReadOk.class))
+    assertThatThrownBy(
+            () -> ClosedSchema.read(HeaderScanner.decode("n1", "c2", line), ReadOk.class))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   private static void assertEqualsFullDecode(String text) {
     byte[] line = text.replace('\'', '"').getBytes(UTF_8);
-    assertThat(Codec.decode("n1", "c2", line)).isEqualTo(Codec.decode(line, 0, line.length));
+    assertThat(HeaderScanner.decode("n1", "c2", line))
+        .isEqualTo(Codec.decode(line, 0, line.length));
   }
 
   private static byte[] encode(@Nullable Long msgId, @Nullable Long inReplyTo, Json messages) {

@@ -4,6 +4,7 @@ import dev.glomers.part.NodeNames;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.wire.Codec;
+import dev.glomers.protocol.wire.HeaderScanner;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
 
   /** Decodes the message. Its body is parsed only when the caller requests it. */
   public Message message() {
-    return Codec.decode(src, dest, line);
+    return HeaderScanner.decode(src, dest, line);
   }
 
   /** Returns the JSON text of the message's body, which must be the last field of the line. */

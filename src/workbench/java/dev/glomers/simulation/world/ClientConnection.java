@@ -1,5 +1,6 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.protocol.ClosedSchema;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
@@ -96,7 +97,7 @@ public final class ClientConnection implements Connection {
 
   @Override
   public <R extends Record> CompletionStage<R> call(Record body, Class<R> replyClass) {
-    return call(body, MessageType.of(replyClass), reply -> reply.closedBody(replyClass));
+    return call(body, MessageType.of(replyClass), reply -> ClosedSchema.read(reply, replyClass));
   }
 
   @Override

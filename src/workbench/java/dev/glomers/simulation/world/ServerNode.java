@@ -2,7 +2,7 @@ package dev.glomers.simulation.world;
 
 import dev.glomers.history.Anomaly;
 import dev.glomers.protocol.Message;
-import dev.glomers.protocol.wire.Codec;
+import dev.glomers.protocol.wire.HeaderScanner;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.host.ReplyDeadline;
 import dev.glomers.simulation.network.Network;
@@ -360,7 +360,7 @@ public abstract class ServerNode {
     boolean destKnown = network.isKnown(dest);
     ClosedClient closed = destKnown ? null : network.closedClient(dest);
     if (closed != null) {
-      Optional<Message> request = findRedeliveredRequest(Codec.decode(src, dest, line));
+      Optional<Message> request = findRedeliveredRequest(HeaderScanner.decode(src, dest, line));
       if (closed.timedOut() && request.isPresent()) {
         return new ProtocolViolation.ReplyToRedelivery(
             id, dest, Objects.requireNonNull(request.get().type()));

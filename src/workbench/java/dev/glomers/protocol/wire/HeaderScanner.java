@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * simulator would therefore parse every message twice, and a run of part 3d would take about 15 %
  * more CPU time.
  */
-final class HeaderScanner {
+public final class HeaderScanner {
   /** Any number with this many digits fits in a {@code long}. */
   private static final int MAX_DIGITS = 18;
 
@@ -24,6 +24,15 @@ final class HeaderScanner {
 
   private HeaderScanner(byte[] line) {
     text = new String(line, ISO_8859_1);
+  }
+
+  /**
+   * Decodes a line of the simulated network. Such a line fills its array, is well-formed JSON with
+   * the body as its last field, and has known addresses, so it need not be validated.
+   */
+  public static Message decode(String src, String dest, byte[] line) {
+    Message message = scan(src, dest, line);
+    return message != null ? message : Codec.decode(line, 0, line.length);
   }
 
   /** Returns the message, or null if the line has another layout or other addresses. */
