@@ -25,6 +25,9 @@ final class EventLoop {
   /** The time after which events of one kind yield to the other kind. */
   private static final long SLICE_NANOS = 50_000_000;
 
+  /** Beyond this many unanswered requests, messages yield at once, so that replies can keep up. */
+  private static final int MAX_PENDING_REQUESTS = 1000;
+
   /** How often a draining loop looks whether another thread has finished the pending work. */
   private static final long DRAIN_POLL_NANOS = 10_000_000;
 
@@ -87,7 +90,7 @@ final class EventLoop {
    * Runs the node on the calling thread until the input ends or the output is closed. After the end
    * of the input, the loop finishes the node's pending work and writes all remaining output.
    *
-   * @param drainTimeout how long to wait for pending work after the end of the input
+   * @param drainTimeout how long to wait for pending work after the last input or reply
    * @throws StorageException if the journal fails
    */
   void run(Duration drainTimeout) {
@@ -123,7 +126,11 @@ final class EventLoop {
       while (!writer.isClosed()
           && node.hasPendingWork()
           && scheduler.now().compareTo(deadline) < 0) {
+        int pendingBefore = node.pendingRequestCount();
         runTurn(wait, DRAIN_POLL_NANOS);
+        if (node.pendingRequestCount() < pendingBefore) {
+          deadline = scheduler.now().plus(drainTimeout);
+        }
       }
       node.logExit();
     } finally {
@@ -157,7 +164,7 @@ final class EventLoop {
     long endNanos = scheduler.nowNanos() + Math.max(SLICE_NANOS, lastTimersNanos);
     while (batch.hasNext() || takeNextBatch()) {
       deliver(batch.next());
-      if (scheduler.nowNanos() >= endNanos) {
+      if (scheduler.nowNanos() >= endNanos || node.pendingRequestCount() > MAX_PENDING_REQUESTS) {
         return false;
       }
     }

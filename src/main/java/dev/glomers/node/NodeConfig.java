@@ -39,7 +39,7 @@ public interface NodeConfig extends NeverDeferred {
   /**
    * How long a node keeps working on pending requests and delayed writes after stdin has ended.
    *
-   * <p>The node then exits, and logs any unfinished work.
+   * <p>Each reply restarts this time. The node then exits, and logs any unfinished work.
    */
   @WithDefault("1s")
   Duration drainTimeout();

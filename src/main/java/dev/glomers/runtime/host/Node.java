@@ -122,7 +122,7 @@ public final class Node {
   }
 
   /** Returns the number of messages whose handler returned a stage that has not completed yet. */
-  int pendingRequestCount() {
+  public int pendingRequestCount() {
     return pendingRequestCount.get();
   }
 
