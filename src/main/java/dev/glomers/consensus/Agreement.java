@@ -34,6 +34,12 @@ public final class Agreement<R> {
   /** A snapshot is due once the entries after the last one are this many times its size. */
   private static final long SNAPSHOT_EXPANSION_FACTOR = 2;
 
+  /**
+   * The number of waiting commands whose outcomes a leader keeps. A small entry can have a large
+   * result, so the leader runs the further commands of a burst again when it applies them.
+   */
+  private static final int MAX_KEPT_OUTCOMES = 8;
+
   private final Machine<R> machine;
   private final PersistentState state;
   private final ActiveClients clients;
@@ -186,19 +192,25 @@ public final class Agreement<R> {
   }
 
   /**
-   * Marks all queued commands as proposed, and returns every proposed command that this node's log
-   * does not contain. These commands can no longer be rejected, because a leader may append them.
+   * Marks all queued commands as proposed, and returns the command with a serial number, if there
+   * is one. A proposed command can no longer be rejected, because a leader may append it.
    */
-  Proposal prepareProposal() {
+  @Nullable Json propose(long serialNumber) {
     while (!queued.isEmpty()) {
       proposed.put(lastAppliedSerialNumber + proposed.size() + 1, queued.remove());
     }
+    Submission<R> submission = proposed.get(serialNumber);
+    return submission == null ? null : submission.command;
+  }
+
+  /** Proposes the commands that this node's log lacks, and returns their first batch. */
+  Proposal prepareProposal() {
     long lastLogged = state.lastSerialNumber(session);
     List<Json> commands = new ArrayList<>();
     for (long number = lastLogged + 1; number <= lastSubmittedSerialNumber(); number++) {
-      commands.add(requireNonNull(proposed.get(number)).command);
+      commands.add(requireNonNull(propose(number)));
     }
-    return new Proposal(session, lastLogged, commands);
+    return new Proposal(session, lastLogged, MessageLimits.firstBatch(commands, json -> json));
   }
 
   /** Fails the commands that no leader has seen with a definite error: they are never applied. */
@@ -242,7 +254,7 @@ public final class Agreement<R> {
   Changes executeAsLeader(
       String proposer, long serialNumber, Json command, Map<Json, Json> latestState) {
     Execution<R> execution = execute(command, latestState);
-    if (proposer.equals(session)) {
+    if (proposer.equals(session) && serialNumber <= lastAppliedSerialNumber + MAX_KEPT_OUTCOMES) {
       Submission<R> own = requireNonNull(proposed.get(serialNumber));
       own.execution = execution;
       own.executionTerm = state.currentTerm();
@@ -290,8 +302,7 @@ public final class Agreement<R> {
 
   private void applyNextEntry() {
     if (OldEntries.endAt(state, commitIndex)) {
-      takeSnapshot();
-      discardLogUpToLatestSnapshot();
+      discardAppliedEntries();
       state.whenDurable(() -> {});
     }
     LogEntry entry = state.entry(commitIndex + 1);
@@ -301,7 +312,7 @@ public final class Agreement<R> {
       return;
     }
     // Only the node that proposed a command has a client waiting for the result. Unless this node
-    // has created the entry, it runs the command now, on the same state as the leader did.
+    // has kept the outcome, it runs the command now, on the same state as the leader did.
     Submission<R> own = removeOldestProposed();
     Execution<R> execution =
         own.execution != null && own.executionTerm == entry.term()
@@ -333,6 +344,14 @@ public final class Agreement<R> {
       // catch up from the log.
       discardLogUpToLatestSnapshot();
       takeSnapshot();
+    }
+  }
+
+  /** Replaces all applied entries of the log with a snapshot. */
+  void discardAppliedEntries() {
+    if (commitIndex > state.snapshot().lastIncludedIndex()) {
+      takeSnapshot();
+      discardLogUpToLatestSnapshot();
     }
   }
 

@@ -2,8 +2,10 @@ package dev.glomers.consensus;
 
 import dev.glomers.consensus.Messages.AppendEntries;
 import dev.glomers.consensus.Messages.Appended;
+import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.consensus.PersistentState.Snapshot;
+import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +20,16 @@ import org.jspecify.annotations.Nullable;
  * can arrive. If the leader expects no reply, the follower replies only if it has commands.
  */
 final class Follower {
+  /**
+   * The number of immediate replies that commands may cause between two of the leader's messages.
+   */
+  private static final int MAX_EARLY_REPLIES = 8;
+
+  /**
+   * Every reply repeats the forwarded commands that the log lacks, unless they exceed this size.
+   */
+  private static final int MAX_REPEATED_BYTES = 1024;
+
   private final Raft raft;
   private final PersistentState state;
   private final Agreement<?> agreement;
@@ -49,6 +61,12 @@ final class Follower {
    */
   private boolean hasExtraReply;
 
+  private int earlyReplyCount;
+  private long lastForwardedSerialNumber;
+
+  /** When the forwarded commands count as lost, unless the leader appends one of them before. */
+  private Duration retryAt = Duration.ZERO;
+
   Follower(Raft raft, String leaderId) {
     this.raft = raft;
     this.leaderId = leaderId;
@@ -69,7 +87,9 @@ final class Follower {
    */
   void onCommandSubmitted() {
     Duration interval = timing.expectedBatchInterval();
-    if (interval.isZero() || agreement.allClientsWaiting()) {
+    if (earlyReplyCount < MAX_EARLY_REPLIES
+        && (interval.isZero() || agreement.allClientsWaiting())) {
+      earlyReplyCount++;
       replyNow();
     } else if (hasWithheldReply) {
       hasWithheldReply = false;
@@ -89,6 +109,7 @@ final class Follower {
       cancelReplyTimer();
       hasExtraReply = false;
     }
+    earlyReplyCount = 0;
     lastMessageSentAtNanos = message.sentAtNanos();
     lastMessageReceivedAt = scheduler.now();
 
@@ -131,6 +152,9 @@ final class Follower {
       index++;
       if (!state.containsEntry(index, entry.term())) {
         state.appendAt(index, entry);
+        if (entry.session().equals(agreement.session())) {
+          retryAt = lastMessageReceivedAt.plus(timing.electionTimeout());
+        }
       }
     }
     matchIndex = Math.max(matchIndex, index);
@@ -175,12 +199,28 @@ final class Follower {
                   scheduler.now().minus(lastMessageReceivedAt).toNanos(),
                   success,
                   index,
-                  agreement.prepareProposal().firstBatch(),
+                  nextProposal(),
                   agreement.allClientsWaiting());
           String reason =
               hasExtraReply ? "it has client commands to forward" : "the leader expects a reply";
           raft.send(leaderId, reply, reason);
         });
+  }
+
+  /** Returns the commands for a reply. The leader keeps a backlog, so it is forwarded only once. */
+  private Proposal nextProposal() {
+    Proposal all = agreement.prepareProposal();
+    List<Json> commands = all.commands();
+    long lastLogged = all.prevSerialNumber();
+    int sent = (int) Math.max(0, Math.min(lastForwardedSerialNumber - lastLogged, commands.size()));
+    lastForwardedSerialNumber = lastLogged + commands.size();
+    long sentBytes = commands.stream().limit(sent).mapToLong(MessageLimits::sizeOf).sum();
+    if (sentBytes > MAX_REPEATED_BYTES && scheduler.now().compareTo(retryAt) < 0) {
+      return new Proposal(
+          all.session(), lastLogged + sent, commands.subList(sent, commands.size()));
+    }
+    retryAt = scheduler.now().plus(timing.electionTimeout());
+    return all;
   }
 
   private void cancelReplyTimer() {

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of Raft's log replication (§5.3), for one term. The leader runs commands,
@@ -29,6 +31,9 @@ import java.util.function.ToLongFunction;
  * wait for the previous message to be acknowledged (pipelining; dissertation, 10.2). A backlog that
  * exceeds {@link MessageLimits one batch} is the exception: the leader sends each part once the
  * follower has acknowledged the previous part.
+ *
+ * <p>One {@link #window} limits the uncommitted entries of all nodes. A burst therefore waits as
+ * commands, and not in the log.
  *
  * <p>The leader is <i>thrifty</i>: it sends a follower a batch only if a client is waiting for the
  * effect of that message. There are two such cases:
@@ -51,12 +56,11 @@ final class Leader {
    */
   private static final int MAX_REPEATED_ENTRIES = 32;
 
-  /**
-   * The size of the entries that the leader creates from one proposal, and from its own commands
-   * before it waits for their commit. Changes can be far larger than commands, so a backlog waits
-   * as commands.
-   */
-  private static final long WINDOW_BYTES = 4L * MessageLimits.MAX_BATCH_BYTES;
+  /** The maximum total size of the repeated entries. */
+  private static final int MAX_REPEATED_BYTES = 16 << 10;
+
+  /** The size at which the {@link #window} is full, and the leader stops appending commands. */
+  static final int WINDOW_BYTES = 256 << 10;
 
   /** The number of commands that a leader shows. The visualizer remembers the earlier commands. */
   private static final int MAX_SHOWN_COMMANDS = 32;
@@ -74,11 +78,13 @@ final class Leader {
   /** The commands of the last entries of the log, oldest first. Only the visualizer needs them. */
   private final Queue<Json> latestCommands = new ArrayDeque<>();
 
-  /** The size of the entries of this node's own commands after {@link #windowEndIndex}. */
+  /** The sizes of the log's last entries, which are uncommitted or held for a follower. */
+  private final Queue<Long> window = new ArrayDeque<>();
+
   private long windowBytes;
 
-  /** The end of the last full window. This node's own commands wait until it is committed. */
-  private long windowEndIndex;
+  /** All nodes, in the order in which they may add their next command to the window. */
+  private final Queue<String> turns;
 
   /** The index up to which the leader's own log is durable. It is the leader's own matchIndex. */
   private long durableIndex;
@@ -110,6 +116,15 @@ final class Leader {
      * index is removed when the leader sends the follower a leaderCommit that covers it.
      */
     final List<Long> awaitedCommits = new ArrayList<>();
+
+    /** The last index of the last message that removed any of the {@link #awaitedCommits}. */
+    long resultsIndex;
+
+    /** The session of the follower's last proposal. */
+    String session = NO_OP_SESSION;
+
+    /** The forwarded commands of that session that the log lacks, by serial number. */
+    final Map<Long, Json> commands = new HashMap<>();
 
     /** When the leader last sent the follower a regular batch or heartbeat. */
     Duration lastSentAt;
@@ -146,6 +161,8 @@ final class Leader {
     timing = raft.timing;
     scheduler = raft.scheduler;
     latestState = agreement.stateAtEndOfLog();
+    turns = new ArrayDeque<>(raft.cluster.nodes());
+    state.entriesFrom(agreement.commitIndex() + 1).forEach(this::addToWindow);
 
     Duration now = scheduler.now();
     List<String> peers = raft.cluster.peers();
@@ -164,68 +181,53 @@ final class Leader {
    */
   void start() {
     appendEntry(NO_OP_SESSION, state.lastSerialNumber(NO_OP_SESSION) + 1, Changes.NONE);
-    appendOwnCommands();
-  }
-
-  /** Appends and replicates the commands that this node's own clients have submitted. */
-  void appendOwnCommands() {
-    if (agreement.commitIndex() < windowEndIndex) {
-      return;
-    }
-    windowBytes += append(agreement.prepareProposal());
-    if (windowBytes >= WINDOW_BYTES) {
-      windowBytes = 0;
-      windowEndIndex = state.lastLogIndex();
-    }
     awaitedIndex = state.lastLogIndex();
-    persistAndReplicate();
-  }
-
-  /** Appends the commands that a follower has forwarded, and schedules their commit. */
-  private void appendForwardedCommands(Progress follower, Proposal proposal) {
-    long previousLastIndex = state.lastLogIndex();
-    append(proposal);
-    if (state.lastLogIndex() > previousLastIndex) {
-      follower.awaitedCommits.add(state.lastLogIndex());
-      // If the leader and this follower form a quorum, the follower commits the entries on receipt.
-      // In a larger cluster, the leader must first collect the acknowledgements of other followers.
-      if (raft.quorumSize() > 2) {
-        awaitedIndex = state.lastLogIndex();
-      }
-    }
+    appendAndReplicate();
   }
 
   /**
-   * Runs and appends the proposed commands that continue their session's sequence in the log, and
-   * ignores the others. Each command thus enters the log once and in order (dissertation, 6.3).
+   * Runs and appends the command that continues a node's session in the log, and returns whether
+   * there is one. Each command thus enters the log once and in order (dissertation, 6.3).
    *
-   * @return the size of the new entries. Once it fills a window, the remaining commands are ignored
-   *     too, and their node proposes them again
+   * @param follower the node that has forwarded the command, or null for the leader itself
    */
-  private long append(Proposal proposal) {
-    String session = proposal.session();
-    long serialNumber = proposal.prevSerialNumber();
-    long bytes = 0;
-    for (Json command : proposal.commands()) {
-      serialNumber++;
-      if (bytes < WINDOW_BYTES && serialNumber == state.lastSerialNumber(session) + 1) {
-        Changes changes = agreement.executeAsLeader(session, serialNumber, command, latestState);
-        LogEntry entry = appendEntry(session, serialNumber, changes);
-        bytes += entry.content().length() + MessageLimits.ENTRY_OVERHEAD_BYTES;
-        latestCommands.add(command);
-        if (latestCommands.size() > MAX_SHOWN_COMMANDS) {
-          latestCommands.remove();
-        }
-      }
+  private boolean appendNextCommandOf(@Nullable Progress follower) {
+    String session = follower == null ? agreement.session() : follower.session;
+    long number = state.lastSerialNumber(session) + 1;
+    Json command = follower == null ? agreement.propose(number) : follower.commands.remove(number);
+    if (command == null) {
+      return false;
     }
-    return bytes;
+    appendEntry(session, number, agreement.executeAsLeader(session, number, command, latestState));
+    latestCommands.add(command);
+    if (latestCommands.size() > MAX_SHOWN_COMMANDS) {
+      latestCommands.remove();
+    }
+    if (follower != null) {
+      follower.awaitedCommits.add(state.lastLogIndex());
+    }
+    // A follower that forms a quorum with the leader commits its own commands on receipt.
+    if (follower == null || raft.quorumSize() > 2 || isWindowFull()) {
+      awaitedIndex = state.lastLogIndex();
+    }
+    return true;
   }
 
-  private LogEntry appendEntry(String session, long serialNumber, Changes changes) {
+  private void appendEntry(String session, long serialNumber, Changes changes) {
     LogEntry entry = LogEntry.of(state.currentTerm(), session, serialNumber, changes);
     state.appendAt(state.lastLogIndex() + 1, entry);
     changes.applyTo(latestState);
-    return entry;
+    addToWindow(entry);
+  }
+
+  private void addToWindow(LogEntry entry) {
+    long bytes = MessageLimits.sizeOf(entry.content());
+    window.add(bytes);
+    windowBytes += bytes;
+  }
+
+  private boolean isWindowFull() {
+    return windowBytes >= WINDOW_BYTES;
   }
 
   /** Returns the JSON text of this term's last commands, by log index. The no-op's text is "". */
@@ -241,7 +243,15 @@ final class Leader {
     return commands;
   }
 
-  private void persistAndReplicate() {
+  /** Appends waiting commands while the window has room, and persists and replicates the log. */
+  void appendAndReplicate() {
+    // The nodes take turns, so that no node's commands starve.
+    int idleNodes = 0;
+    while (idleNodes < turns.size() && !isWindowFull()) {
+      String node = turns.remove();
+      turns.add(node);
+      idleNodes = appendNextCommandOf(followers.get(node)) ? 0 : idleNodes + 1;
+    }
     // The leader replicates entries while it is still writing them, but counts itself toward a
     // quorum only once they are durable (dissertation, 10.2.1).
     long lastLogIndex = state.lastLogIndex();
@@ -277,8 +287,21 @@ final class Leader {
       follower.lastRepairAt = now;
       continueRepair(follower, "the follower's log does not match");
     }
-    appendForwardedCommands(follower, reply.proposal());
-    persistAndReplicate();
+    storeCommands(follower, reply.proposal());
+    appendAndReplicate();
+  }
+
+  private void storeCommands(Progress follower, Proposal proposal) {
+    if (!proposal.session().equals(follower.session)) {
+      follower.session = proposal.session();
+      follower.commands.clear();
+    }
+    long serialNumber = proposal.prevSerialNumber();
+    for (Json command : proposal.commands()) {
+      if (++serialNumber > state.lastSerialNumber(follower.session)) {
+        follower.commands.put(serialNumber, command);
+      }
+    }
   }
 
   /** Sends a follower the next part of the log at once, unless that part is too large to send. */
@@ -310,25 +333,35 @@ final class Leader {
   }
 
   private void commitAndScheduleSend() {
-    agreement.commitUpTo(commitIndexGiven(follower -> follower.matchIndex), discardableIndex());
-    if (agreement.hasCommandsToPropose()) {
-      appendOwnCommands();
+    long commitIndex = commitIndexGiven(follower -> follower.matchIndex);
+    long releasedIndex = commitIndex;
+    for (Progress follower : followers.values()) {
+      if (holdsWindow(follower)) {
+        releasedIndex = Math.min(releasedIndex, follower.matchIndex);
+      }
     }
+    boolean wasFull = isWindowFull();
+    while (state.lastLogIndex() - window.size() < releasedIndex) {
+      windowBytes -= window.remove();
+    }
+    if (wasFull && !isWindowFull()) {
+      // If writes complete at once, a direct call for each window could overflow the stack.
+      scheduler.after(Duration.ZERO, () -> raft.leader().ifPresent(Leader::appendAndReplicate));
+    }
+    agreement.commitUpTo(commitIndex, state.lastLogIndex() - window.size());
     scheduleNextSend();
   }
 
   /**
-   * Returns the index up to which no active follower needs the log. A follower that received a
-   * snapshot instead of the entries could not give its clients their results.
+   * Returns whether the entries that a follower lacks stay in the window, and thus in the log. A
+   * full window waits only for a follower that owes its clients results. A snapshot has no results.
    */
-  private long discardableIndex() {
-    long index = state.lastLogIndex();
-    for (Progress follower : followers.values()) {
-      if (isActive(follower) && !needsSnapshot(follower)) {
-        index = Math.min(index, follower.matchIndex);
-      }
-    }
-    return index;
+  private boolean holdsWindow(Progress follower) {
+    boolean owesResults =
+        !follower.awaitedCommits.isEmpty() || follower.matchIndex < follower.resultsIndex;
+    return isActive(follower)
+        && !needsOversizedSnapshot(follower)
+        && (owesResults || !isWindowFull());
   }
 
   /**
@@ -391,8 +424,11 @@ final class Leader {
             <= commitIndexOnceReplicatedTo(follower, state.lastLogIndex());
   }
 
-  /** Returns whether a follower lacks an awaited entry and is chosen to complete its quorum. */
+  /** Returns whether a follower lacks an entry for which the window or a quorum needs it. */
   private boolean isAcknowledgementNeededFrom(Progress follower) {
+    if (isWindowFull() && holdsWindow(follower)) {
+      return follower.nextIndex <= state.lastLogIndex();
+    }
     return awaitsAcknowledgements()
         && follower.nextIndex <= awaitedIndex
         && chosenFollowers().contains(follower);
@@ -442,20 +478,24 @@ final class Leader {
   private boolean expectsReplyFrom(Progress follower) {
     Duration silence = scheduler.now().minus(follower.lastReplyAt);
     return awaitsAcknowledgements()
+        || isWindowFull()
         || !canCommitForwardedCommands(follower)
         || !timing.canSkipReplyAfter(silence);
   }
 
-  /** Returns the index after which a batch begins. It repeats entries only if it has room. */
+  /** Returns the index after which a batch begins. It repeats entries only if they are small. */
   private long prevLogIndexFor(Progress follower) {
     long snapshotIndex = state.snapshot().lastIncludedIndex();
     long lastSent = Math.max(follower.nextIndex - 1, snapshotIndex);
     long lastOmitted =
         Math.max(Math.max(follower.matchIndex, snapshotIndex), lastSent - MAX_REPEATED_ENTRIES);
-    boolean hasRoom =
-        canSendEntriesTo(follower)
-            && lastOmitted + state.batchFrom(lastOmitted + 1).size() == state.lastLogIndex();
-    return hasRoom ? lastOmitted : lastSent;
+    long repeatedBytes = 0;
+    for (long index = lastOmitted + 1; index <= lastSent; index++) {
+      repeatedBytes += MessageLimits.sizeOf(state.entry(index).content());
+    }
+    return canSendEntriesTo(follower) && repeatedBytes <= MAX_REPEATED_BYTES
+        ? lastOmitted
+        : lastSent;
   }
 
   /**
@@ -490,7 +530,9 @@ final class Leader {
             /* hasMore= */ follower.hasPartInFlight);
     // Pipelining: the leader assumes that the message will arrive (dissertation, 10.2.2).
     follower.nextIndex = lastIndex + 1;
-    follower.awaitedCommits.removeIf(index -> index <= message.leaderCommit());
+    if (follower.awaitedCommits.removeIf(index -> index <= message.leaderCommit())) {
+      follower.resultsIndex = lastIndex;
+    }
     raft.send(follower.followerId, message, reason);
   }
 }

@@ -13,16 +13,21 @@ final class MessageLimits {
   static final int MAX_SNAPSHOT_BYTES = 63 << 20;
 
   /** An allowance for the term, the session and the serial number of an entry. */
-  static final int ENTRY_OVERHEAD_BYTES = 80;
+  private static final int ENTRY_OVERHEAD_BYTES = 80;
 
   private MessageLimits() {}
+
+  /** Returns the share of a command, or of an entry's content, in the size of a batch. */
+  static long sizeOf(Json content) {
+    return content.length() + ENTRY_OVERHEAD_BYTES;
+  }
 
   /** Returns the longest prefix that fits into a batch, but at least the first item. */
   static <T> List<T> firstBatch(List<T> items, Function<T, Json> contentOf) {
     long bytes = 0;
     int count = 0;
     for (T item : items) {
-      bytes += contentOf.apply(item).length() + ENTRY_OVERHEAD_BYTES;
+      bytes += sizeOf(contentOf.apply(item));
       if (count > 0 && bytes > MAX_BATCH_BYTES) {
         break;
       }

@@ -103,17 +103,10 @@ final class Messages {
    * contain them yet.
    *
    * @param session identifies the incarnation of the node that received the commands from clients
-   * @param prevSerialNumber the serial number of the session's last command in the node's log, or 0
-   *     if there is none. The proposed commands have the serial numbers that follow it
+   * @param prevSerialNumber the serial number that precedes those of the proposed commands
    */
   record Proposal(
       String session, @JsonProperty("present") long prevSerialNumber, List<Json> commands) {
     static final Proposal EMPTY = new Proposal("", 0, List.of());
-
-    /** Returns the beginning of this proposal that fits into one message. */
-    Proposal firstBatch() {
-      return new Proposal(
-          session, prevSerialNumber, MessageLimits.firstBatch(commands, command -> command));
-    }
   }
 }

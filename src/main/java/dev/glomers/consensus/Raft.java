@@ -121,7 +121,7 @@ final class Raft {
     if (state.isDiskFull()) {
       agreement.rejectQueuedCommands(state.writeFailure());
     } else if (leader != null) {
-      leader.appendOwnCommands();
+      leader.appendAndReplicate();
     } else if (follower != null) {
       follower.onCommandSubmitted();
     }
@@ -135,6 +135,7 @@ final class Raft {
   private void tick() {
     if (state.isDiskFull()) {
       agreement.rejectQueuedCommands(state.writeFailure());
+      agreement.discardAppliedEntries(); // The retry of the write may then fit on the disk.
     } else if (electionsWithoutLeader >= ELECTIONS_UNTIL_ISOLATED) {
       agreement.rejectQueuedCommands("this node cannot reach a leader");
     } else if (voteRequest != null) {

@@ -269,9 +269,9 @@ class CommandOutcomesTest {
 
   @Test
   void leaderRunsOnlyAWindowOfCommandsAheadOfItsCommitIndex() {
-    Json mebibyte = Json.of("x".repeat(1 << 20));
+    Json quarterWindow = Json.of("x".repeat(Leader.WINDOW_BYTES / 4));
     List<Json> runs = new ArrayList<>();
-    useHandlers(state -> runs.add(state.put(KEY, mebibyte)), state -> {});
+    useHandlers(state -> runs.add(state.put(KEY, quarterWindow)), state -> {});
     List<TestReply> replies =
         Stream.generate(() -> cluster.request(LEADER, new Run())).limit(6).toList();
     assertThat(runs.size()).isEqualTo(4);
@@ -280,7 +280,7 @@ class CommandOutcomesTest {
   }
 
   @Test
-  void followerProposesTheCommandsAgainThatExceedAWindow() {
+  void forwardedCommandsThatExceedTheWindowWaitAtTheLeader() {
     Json mebibyte = Json.of("x".repeat(1 << 20));
     useHandlers(state -> state.put(KEY, mebibyte), state -> state.put(KEY, mebibyte));
     List<TestReply> replies =
