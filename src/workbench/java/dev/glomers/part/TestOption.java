@@ -57,6 +57,9 @@ public record TestOption<T>(
   /** A longer start would leave a node too little of its 10 seconds for {@code init}. */
   private static final int MAX_STARTUP_MILLIS = 5000;
 
+  /** A list of sixteen larger values would come close to the size limit of a message. */
+  private static final int MAX_PADDING_BYTES = 1_000_000;
+
   private static final AllowedRange<Integer> POSITIVE = between(1, Integer.MAX_VALUE);
   private static final AllowedRange<Double> RATES =
       new AllowedRange<>(
@@ -304,6 +307,26 @@ public record TestOption<T>(
           "The longest time that launching the nodes and sending them init and topology"
               + " adds to the start, as under Maelstrom.");
 
+  public static final TestOption<Integer> BURST =
+      declare(
+          "burst",
+          "<n>",
+          INTEGER,
+          null,
+          POSITIVE,
+          "The number of operations that are due at the same instant. The mean rate stays the"
+              + " same, and each client still waits for its reply.");
+
+  public static final TestOption<Integer> PADDING =
+      declare(
+          "padding",
+          "<bytes>",
+          INTEGER,
+          null,
+          between(0, MAX_PADDING_BYTES),
+          "Send each value of the lin-kv and txn-list-append workloads as a string: its number,"
+              + " followed by this many spaces.");
+
   public static final TestOption<List<String>> FAULTS =
       declare(
           "faults",
@@ -415,6 +438,8 @@ public record TestOption<T>(
         JITTER,
         STALLS,
         STARTUP,
+        BURST,
+        PADDING,
         FAULTS,
         OPERATIONS);
   }

@@ -8,6 +8,7 @@ import static us.bpsm.edn.Keyword.newKeyword;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
+import dev.glomers.workload.Padding;
 import dev.glomers.workload.Schema;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
@@ -37,7 +38,7 @@ class TxnTest {
             .getBytes(StandardCharsets.UTF_8);
     Message reply =
         new Message(Message.NO_ID, "n0", "c0", "txn_ok", null, 1L, text, 0, text.length, null);
-    return TxnOk.parse(request, reply);
+    return TxnOk.parse(request, reply, Padding.NONE);
   }
 
   @Test
@@ -104,7 +105,7 @@ class TxnTest {
 
   @Test
   void requestShowsValuesOnlyForItsWrites() {
-    assertThat(Json.of(TXN.toJsonArrays()))
+    assertThat(Json.of(TXN.toJsonArrays(Padding.NONE)))
         .hasToString("[[\"r\",7,null],[\"w\",8,1],[\"w\",8,2],[\"r\",8,null]]");
     assertThat(TXN).hasToString("[r 7, w 8=1, w 8=2, r 8]");
   }
@@ -159,7 +160,7 @@ class TxnTest {
       sizes.add(txn.accesses().size());
       keys.add(first.key());
       writeCount += first.isWrite() ? 1 : 0;
-      assertThatCode(txn::toJsonArrays).doesNotThrowAnyException();
+      assertThatCode(() -> txn.toJsonArrays(Padding.NONE)).doesNotThrowAnyException();
     }
     assertThat(sizes).containsExactly(1, 2, 3, 4);
     assertThat(keys).hasSizeGreaterThan(5);

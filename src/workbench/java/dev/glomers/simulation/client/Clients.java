@@ -83,7 +83,10 @@ public final class Clients {
 
   private final List<Integer> issuedOperations = new ArrayList<>();
 
-  /** The longest time between two main-phase operations. It is infinite if the rate is 0. */
+  /** The number of main-phase operations that are due at the same instant. */
+  private final int burstSize;
+
+  /** The longest time between two bursts. It is infinite if the rate is 0. */
   private final double maxIntervalNanos;
 
   private final RandomGenerator intervalRandom;
@@ -125,7 +128,8 @@ public final class Clients {
     allowedOperations = test.find(TestOption.OPERATIONS).map(Set::copyOf);
     threadCount = test.clients();
     opensNewClients = test.find(TestOption.NEW_CLIENTS).orElse(false);
-    maxIntervalNanos = 2e9 / test.rate();
+    burstSize = test.find(TestOption.BURST).orElse(1);
+    maxIntervalNanos = 2e9 * burstSize / test.rate();
     intervalRandom = world.random().of("times of operations");
     operationRandom = world.random().of("workload");
     // A method reference would be bound to the first generator.
@@ -241,7 +245,10 @@ public final class Clients {
     }
     int thread = chooseThread();
     int number = nextOperationNumber++;
-    nextOperationNanos = clock.nowNanos() + (long) (intervalRandom.nextDouble() * maxIntervalNanos);
+    if (nextOperationNumber % burstSize == 0) {
+      long intervalNanos = (long) (intervalRandom.nextDouble() * maxIntervalNanos);
+      nextOperationNanos = clock.nowNanos() + intervalNanos;
+    }
     // An operation that is left out is still generated, so that later operations stay the same.
     operationRandom = world.random().of("operation", number);
     Record request = workload.nextOperation(thread, clock.nowNanos());

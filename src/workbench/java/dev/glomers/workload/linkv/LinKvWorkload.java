@@ -10,6 +10,7 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;
+import dev.glomers.workload.Padding;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class LinKvWorkload implements Workload {
   private static final int MAX_PROCESSES_PER_KEY = 20;
 
   private final WorkloadContext context;
+  private final Padding padding;
   private final int nodeCount;
   private final int groupSize;
   private final List<Group> groups = new ArrayList<>();
@@ -83,6 +85,7 @@ public final class LinKvWorkload implements Workload {
    */
   public LinKvWorkload(WorkloadContext context) {
     this.context = context;
+    this.padding = Padding.of(context.test());
     this.nodeCount = context.nodes().size();
     this.groupSize = 2 * nodeCount;
     int threadCount = context.test().clients();
@@ -139,6 +142,13 @@ public final class LinKvWorkload implements Workload {
   }
 
   record CasOk() {}
+
+  /** The bodies of the requests whose values may have a {@link Padding}. */
+  private interface Bodies {
+    record Write(int key, Object value) {}
+
+    record Cas(int key, Object from, Object to) {}
+  }
 
   @Override
   public Duration timeout() {
@@ -219,12 +229,16 @@ public final class LinKvWorkload implements Workload {
     groupOf(thread).processCount++;
     return operation -> {
       if (operation instanceof Read read) {
-        return recordKeyOnSuccess(read.key(), connection.call(read, ReadOk.class));
+        return recordKeyOnSuccess(read.key(), connection.call(read, ReadOk.class))
+            .thenApply(reply -> new ReadOk(padding.unpad(reply.value())));
       }
       if (operation instanceof Write write) {
-        return recordKeyOnSuccess(write.key(), connection.call(write, WriteOk.class));
+        Record body = new Bodies.Write(write.key(), padding.pad(write.value()));
+        return recordKeyOnSuccess(write.key(), connection.call(body, WriteOk.class));
       }
-      return connection.call(operation, CasOk.class);
+      Cas cas = (Cas) operation;
+      Record body = new Bodies.Cas(cas.key(), padding.pad(cas.from()), padding.pad(cas.to()));
+      return connection.call(body, CasOk.class);
     };
   }
 

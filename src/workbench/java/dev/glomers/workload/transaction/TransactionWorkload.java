@@ -3,6 +3,7 @@ package dev.glomers.workload.transaction;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;
 import dev.glomers.workload.KeyPool;
+import dev.glomers.workload.Padding;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public abstract class TransactionWorkload implements Workload {
 
   private final WorkloadContext context;
   private final Datatype datatype;
+  private final Padding padding;
 
   /** How often a probe has tried to write each key. */
   private final Map<Integer, Integer> closingWriteCounts = new HashMap<>();
@@ -42,6 +44,8 @@ public abstract class TransactionWorkload implements Workload {
   protected TransactionWorkload(WorkloadContext context, Datatype datatype) {
     this.context = context;
     this.datatype = datatype;
+    // The checker of registers also reads values from the nodes' state, and expects numbers there.
+    this.padding = datatype == Datatype.LIST ? Padding.of(context.test()) : Padding.NONE;
     this.keys = new KeyPool(context);
     this.models = ConsistencyModels.of(context.test().consistencyModels());
   }
@@ -116,7 +120,10 @@ public abstract class TransactionWorkload implements Workload {
     return request -> {
       Txn txn = (Txn) request;
       return connection
-          .call(new TxnBody(txn.toJsonArrays()), "txn_ok", reply -> TxnOk.parse(txn, reply))
+          .call(
+              new TxnBody(txn.toJsonArrays(padding)),
+              "txn_ok",
+              reply -> TxnOk.parse(txn, reply, padding))
           .thenApply(
               result -> {
                 onCommit(connection, result);

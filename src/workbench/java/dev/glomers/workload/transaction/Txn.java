@@ -4,6 +4,7 @@ import static us.bpsm.edn.Keyword.newKeyword;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.history.JepsenForm;
+import dev.glomers.workload.Padding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -69,8 +70,14 @@ public record Txn(Datatype datatype, List<KeyAccess> accesses) implements Jepsen
   }
 
   /** Returns the micro-operations as the arrays {@code [name, key, value]} of the JSON request. */
-  List<List<@Nullable Object>> toJsonArrays() {
-    return toTriples(name -> name);
+  List<List<@Nullable Object>> toJsonArrays(Padding padding) {
+    List<List<@Nullable Object>> triples = toTriples(name -> name);
+    for (List<@Nullable Object> triple : triples) {
+      if (triple.get(2) instanceof Integer value) {
+        triple.set(2, padding.pad(value));
+      }
+    }
+    return triples;
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.glomers.workload.transaction;
 
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.text.JsonReader;
+import dev.glomers.workload.Padding;
 import dev.glomers.workload.Schema;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,9 +20,9 @@ public record TxnOk(Txn completed) {
    *
    * @throws IllegalArgumentException if the reply is malformed or does not match the request
    */
-  static TxnOk parse(Txn request, Message reply) {
+  static TxnOk parse(Txn request, Message reply, Padding padding) {
     try {
-      return Schema.readPayload(reply, "txn", in -> parseTxn(request, in));
+      return Schema.readPayload(reply, "txn", in -> parseTxn(request, in, padding));
     } catch (RuntimeException malformed) {
       throw fitsMaelstromSchema(request.datatype(), reply)
           ? new Schema.StricterRuleException(malformed)
@@ -56,20 +57,20 @@ public record TxnOk(Txn completed) {
     require(!in.nextElement(), "a micro-operation has more than three elements");
   }
 
-  private static TxnOk parseTxn(Txn request, JsonReader in) throws IOException {
+  private static TxnOk parseTxn(Txn request, JsonReader in, Padding padding) throws IOException {
     List<KeyAccess> completed = new ArrayList<>();
     in.startArray();
     for (KeyAccess requested : request.accesses()) {
       require(in.nextElement(), "the reply has fewer micro-operations than the request");
-      completed.add(parseAccess(request.datatype(), requested, in));
+      completed.add(parseAccess(request.datatype(), requested, in, padding));
     }
     require(!in.nextElement(), "the reply has more micro-operations than the request");
     return new TxnOk(new Txn(request.datatype(), completed));
   }
 
   /** Parses one array {@code [name, key, value]}, which must match the requested access. */
-  private static KeyAccess parseAccess(Datatype datatype, KeyAccess requested, JsonReader in)
-      throws IOException {
+  private static KeyAccess parseAccess(
+      Datatype datatype, KeyAccess requested, JsonReader in, Padding padding) throws IOException {
     in.startArray();
     require(
         in.nextElement() && in.readString().equals(datatype.nameOf(requested)),
@@ -81,21 +82,22 @@ public record TxnOk(Txn completed) {
     KeyAccess completed = requested;
     if (requested.isWrite()) {
       require(
-          in.readInt() == requested.value(), "a write has a different value than in the request");
+          padding.readNumber(in) == requested.value(),
+          "a write has a different value than in the request");
     } else {
-      completed = KeyAccess.read(requested.key(), parseReadResult(datatype, in));
+      completed = KeyAccess.read(requested.key(), parseReadResult(datatype, in, padding));
     }
     require(!in.nextElement(), "a micro-operation has more than three elements");
     return completed;
   }
 
-  private static List<Integer> parseReadResult(Datatype datatype, JsonReader in)
+  private static List<Integer> parseReadResult(Datatype datatype, JsonReader in, Padding padding)
       throws IOException {
     if (datatype == Datatype.REGISTER) {
       return in.isNull() ? List.of() : List.of(in.readInt());
     }
     List<Integer> elements = new ArrayList<>();
-    Schema.readList(in, unused -> elements.add(in.readInt()));
+    Schema.readList(in, unused -> elements.add(padding.readNumber(in)));
     return elements;
   }
 
