@@ -8,6 +8,8 @@ import io.quarkus.test.junit.main.QuarkusMainLauncher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which seeds {@code glomers simulate} runs, and when it stops. */
 @ExtendWith(InProcess.class)
@@ -32,6 +34,14 @@ class SimulateSweepTest {
   void untilMarkedStopsOnceEveryCoveragePointIsReached(LaunchResult result) {
     assertThat(result.getOutput()).contains(" valid").doesNotContain("never reached");
     assertThat(result.getErrorStream()).last().asString().contains("was reached");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lin-kv", "txn-list-append"})
+  void swarmMakesRaftFollowersInstallSnapshots(String part, QuarkusMainLauncher launcher) {
+    LaunchResult result =
+        launcher.launch("simulate", part, "--swarm", "--until-marked", "--seeds", "200");
+    assertThat(result.getOutput()).contains(" valid").doesNotContain("never reached");
   }
 
   @Test

@@ -67,7 +67,8 @@ final class SweepOptions {
       names = "--swarm",
       description =
           "Let each seed also pick the number of nodes and clients, the rate, the"
-              + " latencies and a subset of the faults.")
+              + " latencies and a subset of the faults. Our Raft solutions also get a --burst and a"
+              + " --padding in some seeds.")
   boolean swarm;
 
   @Option(

@@ -109,6 +109,11 @@ public interface NodesUnderTest extends AutoCloseable {
       return part.tests().stream().flatMap(test -> test.nemesis().stream()).distinct().toList();
     }
 
+    /** Returns whether swarm testing draws bursts and large values for these nodes. */
+    default boolean toleratesHeavyLoad(Part part) {
+      return false;
+    }
+
     /** Returns the module that a saved failure has to record, if the nodes are a module. */
     default Optional<SavedModule> toSaved() {
       return Optional.empty();

@@ -37,4 +37,12 @@ public final class SimulatedBeans implements NodesUnderTest.Simulated {
   public List<String> toleratedFaults(Part part) {
     return part.toleratedFaults();
   }
+
+  /**
+   * Our Raft solutions store any value, whereas another solution may expect Maelstrom's numbers.
+   */
+  @Override
+  public boolean toleratesHeavyLoad(Part part) {
+    return List.of("lin-kv", "list-append").contains(part.challenge());
+  }
 }

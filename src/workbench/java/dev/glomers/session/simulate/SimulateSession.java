@@ -289,7 +289,7 @@ public final class SimulateSession {
         spec.options().containsKey(TestOption.NEMESIS)
             ? testCase.test().nemesis()
             : nodes.toleratedFaults(testCase.part());
-    return new Swarm(simulation, faults)::of;
+    return new Swarm(simulation, faults, nodes.toleratesHeavyLoad(testCase.part()))::of;
   }
 
   private void onRunFinished(Sweep sweep, Run run) {

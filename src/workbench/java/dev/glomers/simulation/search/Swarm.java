@@ -8,6 +8,8 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Victims;
 import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.network.RandomStreams;
+import dev.glomers.workload.catalog.Trait;
+import dev.glomers.workload.catalog.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,9 +23,10 @@ import java.util.random.RandomGenerator;
  *
  * @param simulation supplies the nodes, the workload and the settings that are not varied
  * @param faults the names of the faults from which each run draws its subset
+ * @param drawsHeavyLoad whether some runs have bursts and large values, which Maelstrom never sends
  * @see <a href="https://doi.org/10.1145/2338965.2336763">Groce et al., Swarm Testing (2012)</a>
  */
-public record Swarm(Simulation simulation, List<String> faults) {
+public record Swarm(Simulation simulation, List<String> faults, boolean drawsHeavyLoad) {
   private static final List<String> LATENCY_DISTRIBUTIONS =
       List.of("constant", "uniform", "exponential");
 
@@ -39,6 +42,14 @@ public record Swarm(Simulation simulation, List<String> faults) {
 
   /** The time to converge is extended by this multiple of the run's mean message latency. */
   private static final int EXTRA_RECOVERY_HOPS = 40;
+
+  /** One run in this many has bursts, and independently one in this many has large values. */
+  private static final int HEAVY_LOAD_ODDS = 4;
+
+  private static final int CLIENTS_PER_NODE_IN_BURSTS = 16;
+
+  /** The most padding of a run, summed over its nodes and the reads and writes of its clients. */
+  private static final double MAX_TOTAL_PADDING_BYTES = 8e6;
 
   /** The options that {@link #of} replaces in every test. */
   private static final List<TestOption<?>> DRAWN_OPTIONS =
@@ -79,10 +90,31 @@ public record Swarm(Simulation simulation, List<String> faults) {
             .nemesis(drawFaults(random))
             .nemesisInterval(draw(0.2, 5, random))
             .build();
+    Victims victims = pick(List.of(Victims.values()), random);
     return simulation
-        .testing(varied)
-        .killing(pick(List.of(Victims.values()), random))
+        .testing(drawsHeavyLoad ? withHeavyLoad(varied, random) : varied)
+        .killing(victims)
         .recovering(BASE_RECOVERY_TIME.plusMillis((long) EXTRA_RECOVERY_HOPS * latencyMillis));
+  }
+
+  /**
+   * Adds bursts or large values to some tests, unless the user has set these options. Large values
+   * make a log grow so fast that a follower needs a snapshot after a short fault.
+   */
+  private static OfficialTest withHeavyLoad(OfficialTest test, RandomGenerator random) {
+    OfficialTest.Builder heavy = test.but();
+    if (random.nextInt(HEAVY_LOAD_ODDS) == 0 && test.find(TestOption.BURST).isEmpty()) {
+      int clients = CLIENTS_PER_NODE_IN_BURSTS * test.nodeCount();
+      heavy.concurrency(CLIENTS_PER_NODE_IN_BURSTS + "n");
+      heavy.with(TestOption.BURST, random.nextInt(clients / 4, clients + 1));
+    }
+    if (random.nextInt(HEAVY_LOAD_ODDS) == 0 && test.find(TestOption.PADDING).isEmpty()) {
+      double operations = test.rate() * test.timeLimit();
+      int length = Workloads.of(test).has(Trait.TRANSACTIONS) ? test.maxTxnLength() : 1;
+      double maxBytes = MAX_TOTAL_PADDING_BYTES / (test.nodeCount() * operations * length);
+      heavy.with(TestOption.PADDING, (int) draw(maxBytes / 8, maxBytes, random));
+    }
+    return heavy.build();
   }
 
   private List<String> drawFaults(RandomGenerator random) {
