@@ -95,7 +95,9 @@ record Execution<R>(Changes changes, @Nullable R result, @Nullable RuntimeExcept
     if (exception != null && !RpcException.from(exception).definite()) {
       // A bug or an indefinite error promises nothing, so it is true whatever the leader did.
       String text = effect + "; its handler failed at this node: " + exception;
-      stage.completeExceptionally(changes.equals(committed) ? exception : bugAt(exception, text));
+      boolean failsAlike =
+          leaderFailure != null && leaderFailure.code() == RpcException.from(exception).code();
+      stage.completeExceptionally(failsAlike ? exception : bugAt(exception, text));
     } else if (leaderFailure != null && leaderFailure.code() == ErrorCode.CRASH.code()) {
       // The leader leaves the report of a bug to this node, so that each bug is logged once.
       String text = effect + "; its handler failed at the leader: " + leaderFailure.text();

@@ -126,6 +126,7 @@ class CommandOutcomesTest {
       case "write another value" -> state -> state.put(KEY, Json.of(2));
       case "refuse" -> CommandOutcomesTest::refuse;
       case "crash" -> state -> crash(state);
+      case "crash in other line" -> CommandOutcomesTest::crash;
       case "recurse" -> CommandOutcomesTest::recurse;
       case "store null" -> state -> state.put(KEY, null);
       case "assert" -> state -> writeAndThrow(state, new AssertionError("planted"));
@@ -165,7 +166,6 @@ class CommandOutcomesTest {
     "refuse, write,               22, false, 0",
     "refuse, read,                22, false, 0",
     "refuse, crash,               13, false, 1",
-    "crash,  write,               the command has not taken effect; .*planted",
     "crash,  write,               14, false, 1",
     "crash,  refuse,              14, false, 1",
     "read,   write,               14, false, 0",
@@ -197,6 +197,7 @@ class CommandOutcomesTest {
     "read,   crash,               .*: the command has not taken effect; .*planted",
     "refuse, crash,               .*: the command has not taken effect; .*planted",
     "crash,  write,               the command has not taken effect; .*planted",
+    "crash,  crash in other line, java.lang.IllegalStateException: planted",
     "crash,  crash,               java.lang.IllegalStateException: planted"
   })
   void errorOfADisagreementSaysWhetherTheCommandHasTakenEffect(
