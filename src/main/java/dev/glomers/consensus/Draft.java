@@ -28,7 +28,7 @@ final class Draft extends AbstractMap<Json, Json> {
   /** The keys of the state that the command has removed, even if it has added them again. */
   private final Set<Json> removed = new LinkedHashSet<>();
 
-  /** The new values of the state's keys. A value does not count if its key is also removed. */
+  /** The new values of the state's keys. A key that is also in {@link #removed} is removed. */
   private Map<Json, Json> overwritten = new LinkedHashMap<>();
 
   /** The entries that follow those of the state. Each key is new, or is in {@link #removed}. */
@@ -41,17 +41,31 @@ final class Draft extends AbstractMap<Json, Json> {
   private int modificationCount;
 
   /** A view of one of the state's entries. It holds no change, so the draft need not keep it. */
-  private record StateEntry(Json getKey, Json original, Map<Json, Json> overwritten)
-      implements Entry<Json, Json> {
+  private static final class StateEntry implements Entry<Json, Json> {
+    private final Json key;
+    private final Json original;
+    private final Map<Json, Json> overwritten;
+
+    StateEntry(Entry<Json, Json> entry, Map<Json, Json> overwritten) {
+      key = entry.getKey();
+      original = entry.getValue();
+      this.overwritten = overwritten;
+    }
+
+    @Override
+    public Json getKey() {
+      return key;
+    }
+
     @Override
     public Json getValue() {
-      return overwritten.getOrDefault(getKey, original);
+      return overwritten.getOrDefault(key, original);
     }
 
     @Override
     public Json setValue(Json value) {
       Json previous = getValue();
-      overwritten.put(getKey, value);
+      overwritten.put(key, value);
       return previous;
     }
 
@@ -62,12 +76,12 @@ final class Draft extends AbstractMap<Json, Json> {
 
     @Override
     public int hashCode() {
-      return getKey.hashCode() ^ Objects.hashCode(getValue());
+      return key.hashCode() ^ Objects.hashCode(getValue());
     }
 
     @Override
     public String toString() {
-      return getKey + "=" + getValue();
+      return key + "=" + getValue();
     }
   }
 
@@ -88,7 +102,7 @@ final class Draft extends AbstractMap<Json, Json> {
   void resetTo(Map<Json, Json> newState) {
     state = newState;
     removed.clear();
-    overwritten = new LinkedHashMap<>(); // The entries in a command's result keep the old values.
+    overwritten = new LinkedHashMap<>(); // Entries in a command's result still read the old map.
     added.clear();
     keptEntries = null;
   }
@@ -220,7 +234,7 @@ final class Draft extends AbstractMap<Json, Json> {
       }
       remainingOfState--;
       current = kept == null ? stateEntries.next() : kept.after(lastKeptKey);
-      return new StateEntry(current.getKey(), current.getValue(), overwritten);
+      return new StateEntry(current, overwritten);
     }
 
     @Override

@@ -140,6 +140,13 @@ class DraftTest {
     assertThat(entries).hasToString("[0=7, 1=null]");
   }
 
+  @Example
+  void entriesAreWrittenAsThoseOfAnyOtherMap() {
+    Map<Json, Json> state = stateWithKeys(2);
+    assertThat(Json.of(List.copyOf(new Draft(state).entrySet())))
+        .isEqualTo(Json.of(List.copyOf(state.entrySet())));
+  }
+
   /** Allocated bytes measure the work, because they do not depend on the load of the machine. */
   @Example
   void readingAllocatesAtMostOneSmallViewForEachEntry() {
