@@ -2,6 +2,7 @@ package dev.glomers.runtime;
 
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.watchdog.NonBlockingFuture;
+import dev.glomers.runtime.watchdog.SwallowedErrors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -82,6 +83,7 @@ public final class Stages {
       stage.whenComplete(
           (result, failure) -> {
             if (failure != null) {
+              SwallowedErrors.record(failure); // The gathered stage may have failed before.
               gathered.completeExceptionally(failure);
               return;
             }

@@ -145,6 +145,11 @@ class CallbackExceptionsTest {
         code(
             "insist on a plain future",
             calls -> calls.node().store("lin-kv").insist(() -> plainBug())),
+        code(
+            "plain future after a failure",
+            calls ->
+                Stages.all(
+                    List.of(CompletableFuture.failedStage(new TimeoutException()), plainBug()))),
         code("timer", calls -> calls.node().scheduler().after(Duration.ZERO, () -> fail())),
         code(
             "fork",
@@ -226,13 +231,7 @@ class CallbackExceptionsTest {
     return Stream.of(
         code("thenApply", calls -> calls.missing().thenApply(Optional::orElseThrow)),
         code("thenAccept", calls -> calls.ok().thenAccept(List.<TsOk>of()::add)),
-        code(
-            "thenCombine",
-            calls ->
-                calls
-                    .ok()
-                    .thenApply(ok -> List.of())
-                    .thenCombine(CompletableFuture.completedFuture(0), List::get)),
+        code("thenCompose", calls -> calls.ok().thenCompose(ok -> null)),
         code("Json.as", calls -> calls.ok().thenRun(() -> Json.of(List.of()).as(TsOk.class))));
   }
 
@@ -243,6 +242,17 @@ class CallbackExceptionsTest {
         .singleElement()
         .asString()
         .containsPattern(" at \\S+throwingInLibrary\\S+CallbackExceptionsTest.java:\\d+");
+  }
+
+  @Test
+  void callbackOfTheRuntimeDoesNotGetTheLineOfItsFirstUse() {
+    Consumer<Calls> code =
+        calls -> {
+          calls.node().store("lin-kv").update("first", Long.class, old -> 1L);
+          calls.node().store("lin-kv").update("second", Long.class, Optional::orElseThrow);
+        };
+
+    assertThat(logAfter(code)).singleElement().asString().doesNotContain("Test.java");
   }
 
   @Test

@@ -47,7 +47,7 @@ final class ExceptionLog {
    *
    * @param source the kind of code that has thrown, such as "timer"
    * @param text describes the exception
-   * @param context ends the log line
+   * @param context is appended to the log line, such as the message that was being handled
    */
   synchronized void add(String source, Throwable exception, String text, String context) {
     counted.add(exception);

@@ -19,8 +19,13 @@ final class CallbackSite {
         }
       };
 
+  /** Holds only the direct caller, because a library's callback serves many lines of a bean. */
   private final List<StackTraceElement> line =
-      NodeStack.of(new Throwable()).userFrames().stream().limit(1).toList();
+      Arrays.stream(new Throwable().getStackTrace())
+          .filter(
+              frame -> !frame.getClassName().matches("(java|dev.glomers.runtime.watchdog)[.].*"))
+          .limit(1)
+          .toList();
 
   /** Returns the site of a callback that the caller is attaching. */
   static CallbackSite of(Object callback) {

@@ -1,12 +1,13 @@
 package dev.glomers.runtime.watchdog;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -53,21 +54,23 @@ public final class NonBlockingFuture<T> extends CompletableFuture<T> {
   }
 
   @Override
-  public <U, V> CompletableFuture<V> thenCombine(
-      CompletionStage<? extends U> other, BiFunction<? super T, ? super U, ? extends V> callback) {
+  public <U> CompletableFuture<U> thenCompose(
+      Function<? super T, ? extends CompletionStage<U>> callback) {
     CallbackSite site = CallbackSite.of(callback);
-    return super.thenCombine(other, (left, right) -> site.call(() -> callback.apply(left, right)));
+    return super.thenCompose(
+        value -> site.call(() -> requireNonNull(callback.apply(value), "the stage is null")));
   }
 
   @Override
   public CompletableFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
     return super.whenComplete(
         (result, failure) -> {
-          if (failure == null) {
-            action.accept(result, null);
-          } else {
-            // The derived stage keeps the failure, so the action's exception needs its own stage.
-            done().thenRun(() -> action.accept(result, failure));
+          try {
+            action.accept(result, failure);
+          } catch (RuntimeException | Error e) {
+            // If this stage has failed, the derived stage gets that failure instead of this one.
+            SwallowedErrors.record(e);
+            throw e;
           }
         });
   }
