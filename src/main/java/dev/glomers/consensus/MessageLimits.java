@@ -19,7 +19,7 @@ final class MessageLimits {
 
   /** Returns the share of a command, or of an entry's content, in the size of a batch. */
   static long sizeOf(Json content) {
-    return content.length() + ENTRY_OVERHEAD_BYTES;
+    return (long) content.length() + ENTRY_OVERHEAD_BYTES;
   }
 
   /** Returns the longest prefix that fits into a batch, but at least the first item. */
