@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,8 +235,9 @@ class BurstTest {
     TestCluster<Store> cluster = newCluster(1, "memory");
     submit(cluster, LEADER, 40, new Write(Leader.WINDOW_BYTES, ""));
     List<Integer> depths = new ArrayList<>();
-    results.forEach(
-        result -> result.thenRun(() -> depths.add(new Throwable().getStackTrace().length)));
+    for (CompletionStage<?> result : results) {
+      result.thenRun(() -> depths.add(new Throwable().getStackTrace().length));
+    }
     finish(cluster);
     assertThat(depths.get(39)).isEqualTo(depths.get(20));
   }
