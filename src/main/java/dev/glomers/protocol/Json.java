@@ -7,9 +7,6 @@ import dev.glomers.protocol.text.CanonicalJson;
 import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,27 +170,6 @@ public final class Json {
   @SuppressWarnings("unchecked") // The reader for a type returns an instance of that type.
   public <T> T as(TypeReference<T> type) {
     return (T) ValueReaders.read(text, 0, text.length, ValueReaders.forType(type.getType()));
-  }
-
-  /**
-   * Parses untrusted text, such as a user's input, as a JSON object.
-   *
-   * @return the object's fields in their original order, or empty if the text is anything other
-   *     than exactly one JSON object
-   */
-  public static Optional<Map<String, Json>> fieldsOf(String text) {
-    byte[] utf8 = text.getBytes(UTF_8);
-    try {
-      return JsonReader.read(utf8, 0, utf8.length, Json::readFields);
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<Map<String, Json>> readFields(JsonReader reader) throws IOException {
-    Map<String, Json> fields = new LinkedHashMap<>();
-    reader.forEachField(name -> fields.put(name, read(reader)));
-    return reader.skipTrailingValue() ? Optional.empty() : Optional.of(fields);
   }
 
   /** Returns whether this value is JSON's {@code null}. */

@@ -2,7 +2,7 @@ package dev.glomers.session;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonFields;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.workload.catalog.Workloads;
@@ -49,7 +49,7 @@ final class RefusalProbe {
       return false;
     }
     String type =
-        Json.fieldsOf(request).map(fields -> fields.get("type")).orElseThrow().as(String.class);
+        JsonFields.of(request).map(fields -> fields.get("type")).orElseThrow().as(String.class);
     Reaction reaction = send(request, SHORT_WAIT_SECONDS);
     if (!reaction.hasStarted() || reaction.acknowledges(type)) {
       return false;

@@ -1,6 +1,7 @@
 package dev.glomers.simulation;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonFields;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -149,7 +150,7 @@ public record Intervention(long timeNanos, String verb, List<String> arguments) 
    * @throws IllegalArgumentException if the text is not a JSON object
    */
   static Map<String, Json> parseBody(String text) {
-    return Json.fieldsOf(text)
+    return JsonFields.of(text)
         .orElseThrow(() -> new IllegalArgumentException("not a JSON object: " + text));
   }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.glomers.Suite;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonFields;
 import dev.glomers.protocol.wire.Codec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ class JsonReaderTest {
   void manyDistinctFieldNamesAreNeverConfused() {
     for (int i = 0; i < Suite.choose(20_000, 20_000, 100_000); i++) {
       String name = i % 2 == 0 ? "n" + i : i + " followed by a long suffix that many names share";
-      assertThat(Json.fieldsOf("{\"" + name + "\":1}").orElseThrow()).containsOnlyKeys(name);
+      assertThat(JsonFields.of("{\"" + name + "\":1}").orElseThrow()).containsOnlyKeys(name);
     }
   }
 
@@ -134,10 +135,10 @@ class JsonReaderTest {
     }
     String object = Json.of(fields).toString();
 
-    assertThat(fields.equals(Json.fieldsOf(object).orElseThrow())).as("read by field").isTrue();
+    assertThat(fields.equals(JsonFields.of(object).orElseThrow())).as("read by field").isTrue();
     Json copied = Json.ofTrustedText(object).as(Json.class);
     assertThat(copied.toString().equals(object)).as("copied whole").isTrue();
-    assertThat(Json.fieldsOf(object + "}")).isEmpty();
+    assertThat(JsonFields.of(object + "}")).isEmpty();
   }
 
   /** Advances to the first element of the current array. */

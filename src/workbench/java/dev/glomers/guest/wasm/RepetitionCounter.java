@@ -2,6 +2,7 @@ package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonFields;
 import dev.glomers.simulation.network.Packet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,7 +89,7 @@ final class RepetitionCounter {
 
   /** Returns the text that all retries of a request share, or empty if the message is a reply. */
   private static Optional<String> contentOfRequest(StdoutLine message) {
-    Map<String, Json> fields = new LinkedHashMap<>(Json.fieldsOf(message.body()).orElse(Map.of()));
+    Map<String, Json> fields = new LinkedHashMap<>(JsonFields.of(message.body()).orElse(Map.of()));
     if (fields.containsKey("in_reply_to")) {
       return Optional.empty();
     }
