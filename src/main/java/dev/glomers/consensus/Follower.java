@@ -20,14 +20,10 @@ import org.jspecify.annotations.Nullable;
  * can arrive. If the leader expects no reply, the follower replies only if it has commands.
  */
 final class Follower {
-  /**
-   * The number of immediate replies that commands may cause between two of the leader's messages.
-   */
+  /** The number of early replies that commands may cause between two messages of the leader. */
   private static final int MAX_EARLY_REPLIES = 8;
 
-  /**
-   * Every reply repeats the forwarded commands that the log lacks, unless they exceed this size.
-   */
+  /** Each reply repeats the commands that the log lacks, unless they exceed this size. */
   private static final int MAX_REPEATED_BYTES = 1024;
 
   private final Raft raft;
@@ -61,7 +57,10 @@ final class Follower {
    */
   private boolean hasExtraReply;
 
+  /** The number of {@linkplain #MAX_EARLY_REPLIES early replies} since the leader's message. */
   private int earlyReplyCount;
+
+  /** All commands up to this serial number have been sent to this leader at least once. */
   private long lastForwardedSerialNumber;
 
   /** When the forwarded commands count as lost, unless the leader appends one of them before. */
@@ -123,10 +122,16 @@ final class Follower {
     boolean isCaughtUp = lastMessageMatched && message.snapshot().isEmpty() && !message.hasMore();
     hasWithheldReply = isCaughtUp && !message.expectsReply() && !agreement.hasCommandsToPropose();
     if (!hasWithheldReply) {
-      replyWithin(isCaughtUp ? timing.replyDelay() : Duration.ZERO);
+      replyWithin(isCaughtUp && !mayFillWindow(message) ? timing.replyDelay() : Duration.ZERO);
     }
     // This check runs after the entries are committed, because a commit may free a waiting client.
     raft.whenDurableInRole(this, this::replyEarlyIfAllClientsWait);
+  }
+
+  /** Returns whether a batch is so large that the leader's window may wait for its reply. */
+  private static boolean mayFillWindow(AppendEntries batch) {
+    return batch.entries().stream().mapToLong(entry -> MessageLimits.sizeOf(entry.content())).sum()
+        >= Leader.WINDOW_BYTES / 2;
   }
 
   /**

@@ -117,7 +117,7 @@ final class Leader {
      */
     final List<Long> awaitedCommits = new ArrayList<>();
 
-    /** The last index of the last message that removed any of the {@link #awaitedCommits}. */
+    /** The follower has all its clients' results once it has acknowledged this index. */
     long resultsIndex;
 
     /** The session of the follower's last proposal. */
@@ -354,7 +354,7 @@ final class Leader {
 
   /**
    * Returns whether the entries that a follower lacks stay in the window, and thus in the log. A
-   * full window waits only for a follower that owes its clients results. A snapshot has no results.
+   * full window waits only for a follower that owes its clients results, which a snapshot lacks.
    */
   private boolean holdsWindow(Progress follower) {
     boolean owesResults =
@@ -402,12 +402,11 @@ final class Leader {
     if (!needsBatch(follower)) {
       return follower.lastSentAt.plus(timing.heartbeatInterval());
     }
-    // A batch is complete if neither node's clients can add a command, and the leader's share of
-    // the quorum is durable. Waiting for the end of the interval would then gain nothing.
+    // A batch is complete if no command can join it, and the leader's share of the quorum is
+    // durable. Waiting for the end of the interval would then gain nothing.
     boolean isBatchComplete =
-        follower.allClientsWaiting
-            && durableIndex == state.lastLogIndex()
-            && agreement.allClientsWaiting();
+        durableIndex == state.lastLogIndex()
+            && (isWindowFull() || (follower.allClientsWaiting && agreement.allClientsWaiting()));
     return isBatchComplete ? follower.lastSentAt : follower.lastSentAt.plus(timing.batchInterval());
   }
 

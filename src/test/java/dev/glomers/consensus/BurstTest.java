@@ -74,8 +74,12 @@ class BurstTest {
   }
 
   private TestCluster<Store> newCluster(int nodes, String durability) {
+    return newCluster(nodes, durability, "0ms");
+  }
+
+  private TestCluster<Store> newCluster(int nodes, String durability, String interval) {
     Function<Collaborators, Consensus> consensus =
-        Configs.consensus(Map.of("durability", durability, "interval", "0ms"));
+        Configs.consensus(Map.of("durability", durability, "interval", interval));
     return new TestCluster<>(
         nodes,
         node ->
@@ -134,6 +138,16 @@ class BurstTest {
     submitLargeValues(cluster, otherNode, 1);
     finish(cluster);
     assertThat(results.get(80).join()).as("the command's position in the log").isLessThan(30);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void fullWindowDoesNotWaitForTheBatchInterval(int nodes) {
+    TestCluster<Store> cluster = newCluster(nodes, "disk", "200ms");
+    cluster.run(Duration.ofSeconds(5));
+    submitLargeValues(cluster, LEADER, 100);
+    cluster.run(Duration.ofSeconds(1));
+    assertThat(results).allMatch(result -> result.isDone() && !result.isCompletedExceptionally());
   }
 
   @Test
