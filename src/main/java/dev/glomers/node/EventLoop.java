@@ -25,8 +25,8 @@ final class EventLoop {
   /** The time after which events of one kind yield to the other kind. */
   private static final long SLICE_NANOS = 50_000_000;
 
-  /** Beyond this many unanswered requests, messages yield at once, so that replies can keep up. */
-  private static final int MAX_PENDING_REQUESTS = 1000;
+  /** Messages also yield once they have added this many pending requests, so replies keep up. */
+  private static final int MAX_NEW_REQUESTS = 500;
 
   /** How often a draining loop looks whether another thread has finished the pending work. */
   private static final long DRAIN_POLL_NANOS = 10_000_000;
@@ -162,9 +162,10 @@ final class EventLoop {
    */
   private boolean deliverMessages() {
     long endNanos = scheduler.nowNanos() + Math.max(SLICE_NANOS, lastTimersNanos);
+    int maxPending = node.pendingRequestCount() + MAX_NEW_REQUESTS;
     while (batch.hasNext() || takeNextBatch()) {
       deliver(batch.next());
-      if (scheduler.nowNanos() >= endNanos || node.pendingRequestCount() > MAX_PENDING_REQUESTS) {
+      if (scheduler.nowNanos() >= endNanos || node.pendingRequestCount() > maxPending) {
         return false;
       }
     }

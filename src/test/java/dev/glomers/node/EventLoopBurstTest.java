@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.runtime.Challenge;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** Pipes many requests into the real event loop, which runs on a fake clock. */
@@ -25,6 +29,23 @@ class EventLoopBurstTest implements SteppedProcess.Environment {
     pipe(5000, (cluster, on) -> on.request(Ping.class, ping -> replyInTimer()));
     assertThat(replyCount).isEqualTo(5000);
     assertThat(maxPendingReplies).isLessThan(1100);
+  }
+
+  @Test
+  void manyPendingRequestsDoNotMakeEachMessageYield() throws InterruptedException {
+    List<Integer> pendingAtEachTimer = new ArrayList<>();
+    pipe(
+        3000,
+        (cluster, on) ->
+            on.request(
+                Ping.class,
+                ping -> {
+                  process
+                      .scheduler()
+                      .after(Duration.ZERO, () -> pendingAtEachTimer.add(pendingReplies.size()));
+                  return newPendingReply();
+                }));
+    assertThat(Set.copyOf(pendingAtEachTimer)).hasSizeBetween(2, 100);
   }
 
   @Test
@@ -53,12 +74,12 @@ class EventLoopBurstTest implements SteppedProcess.Environment {
     process.run(slowToStart, Duration.ofSeconds(1));
   }
 
-  private CompletableFuture<PingOk> replyInTimer() {
+  private CompletionStage<PingOk> replyInTimer() {
     process.scheduler().after(Duration.ZERO, this::completeOldestReply);
     return newPendingReply();
   }
 
-  private CompletableFuture<PingOk> newPendingReply() {
+  private CompletionStage<PingOk> newPendingReply() {
     CompletableFuture<PingOk> reply = new CompletableFuture<>();
     pendingReplies.add(reply);
     maxPendingReplies = Math.max(maxPendingReplies, pendingReplies.size());
