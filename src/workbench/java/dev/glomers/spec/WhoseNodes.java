@@ -49,4 +49,9 @@ public final class WhoseNodes {
   public static boolean isOurs(String challenge) {
     return Shipped.CHALLENGES.contains(challenge);
   }
+
+  /** Returns whether a challenge is one of our solutions on Raft. */
+  public static boolean isOurRaft(String challenge) {
+    return challenge.equals("lin-kv") || challenge.equals("list-append");
+  }
 }

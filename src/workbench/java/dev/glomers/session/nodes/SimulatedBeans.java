@@ -5,6 +5,7 @@ import dev.glomers.part.Part;
 import dev.glomers.session.beans.CloneBuild;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
+import dev.glomers.spec.WhoseNodes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +44,6 @@ public final class SimulatedBeans implements NodesUnderTest.Simulated {
    */
   @Override
   public boolean toleratesHeavyLoad(Part part) {
-    return List.of("lin-kv", "list-append").contains(part.challenge());
+    return WhoseNodes.isOurRaft(part.challenge());
   }
 }
