@@ -39,14 +39,6 @@ public final class NodeBug extends IllegalStateException {
         "To refuse a request, throw an RpcException.");
   }
 
-  /** Returns the bug of a challenge that has thrown an {@link Error}. */
-  public static NodeBug ofError(Error error) {
-    return new NodeBug(
-        Kind.EXITED,
-        error + NodeStack.of(error).atUserLine() + " ends the node's process",
-        "A node answers an exception with an error message, but does not survive an Error.");
-  }
-
   public static NodeBug ofStart(RuntimeException failure) {
     return new NodeBug(
         Kind.START_FAILED,

@@ -365,7 +365,11 @@ public final class SimulatedNode extends ServerNode {
         if (!challengeFactory.endsOnError()) {
           throw fatal;
         }
-        onBug(NodeBug.ofError(fatal));
+        onBug(
+            new NodeBug(
+                NodeBug.Kind.EXITED,
+                fatal + NodeStack.of(fatal).atUserLine() + " ends the node's process",
+                "A node answers an exception with an error message, but does not survive an Error."));
       }
     }
 
