@@ -139,7 +139,7 @@ public final class Consensus {
           "glomers.consensus.durability",
           "consensus supports only temporary, disk and memory, not "
               + config.durability()
-              + " (the default is glomers.durability)");
+              + " (it follows glomers.durability by default)");
     }
   }
 
