@@ -226,7 +226,7 @@ final class Leader {
     windowBytes += bytes;
   }
 
-  private boolean isWindowFull() {
+  boolean isWindowFull() {
     return windowBytes >= WINDOW_BYTES;
   }
 

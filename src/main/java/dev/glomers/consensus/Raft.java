@@ -120,7 +120,7 @@ final class Raft {
   void onCommandSubmitted() {
     if (state.isDiskFull()) {
       agreement.rejectQueuedCommands(state.writeFailure());
-    } else if (leader != null) {
+    } else if (leader != null && !leader.isWindowFull()) {
       leader.appendAndReplicate();
     } else if (follower != null) {
       follower.onCommandSubmitted();
