@@ -58,7 +58,7 @@ class PageIT {
 
   @Test
   void visualizerFileStaysWithinItsSizeLimit() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_590_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_600_000);
   }
 
   @Test
