@@ -212,10 +212,11 @@ final class ReplyFacts {
       List<Call> unanswered =
           sinceLastReply.computeIfAbsent(
               call.node() + " " + call.type(), unused -> new ArrayList<>());
+      // A request to a node that was down begins no silence, but counts if it has still arrived.
+      boolean wasNodeDown = call.request().operation().filter(Operation::wasNodeDown).isPresent();
       if (call.reply().isPresent()) {
         unanswered.clear();
-      } else if (call.request().hasArrived()
-          && call.request().operation().filter(Operation::wasNodeDown).isEmpty()) {
+      } else if (call.request().hasArrived() && !(wasNodeDown && unanswered.isEmpty())) {
         unanswered.add(call);
       }
     }
