@@ -321,7 +321,7 @@ class AgreementIT {
 
     assertRefused("latency", "1.5", "latency: ");
     assertRefused("seed", "x", "seed: ");
-    assertRefused("faults", "kill 0", "faults and operations must");
+    assertRefused("faults", "kill 0", "faults: faults and operations must");
     assertRefused("done", "4 kill n9", "Injected faults and requests: no node n9");
     assertRefused("properties", "glomers.frob=1", "unknown property: glomers.frob");
     assertRefused("properties", "glomers.gossip.interval=x", "glomers.gossip.interval: cannot");
