@@ -82,6 +82,39 @@ class SmallRunTest {
     assertThat(rows).map(row -> ((Row.Message) row).id()).containsAll(requestIds);
   }
 
+  /** Returns the rows of a run of only final calls, in which two nodes wait for each other. */
+  private static List<String> rowsOfDeadlock() {
+    ScriptedBug bug =
+        new ScriptedBug(
+            "broadcast",
+            2,
+            request -> {
+              if (request.type().equals("broadcast")) {
+                for (int second = 0; second < 5; second++) {
+                  request.after(
+                      1000 * second, () -> request.sendToPeers("'type':'copy','message':1"));
+                }
+              } else {
+                request.acknowledge(request.type().equals("read") ? ",'messages':[]" : "");
+              }
+            });
+    OfficialTest test = smallTestOf(bug).but().with(TestOption.OPERATIONS, List.of()).build();
+    return rowsOf(
+        ExplainedRun.checked(bug.simulation(test), 1, Figures.NONE).explanation().orElseThrow());
+  }
+
+  @Test
+  void finalRequestToAnotherNodeHasARow() {
+    assertThat(rowsOfDeadlock())
+        .anyMatch(row -> row.matches("c\\d+ → n0 broadcast.*"))
+        .anyMatch(row -> row.matches("c\\d+ → n1 broadcast.*"));
+  }
+
+  @Test
+  void repeatedMessageHasTwoRows() {
+    assertThat(rowsOfDeadlock()).filteredOn(row -> row.startsWith("n0 → n1 copy")).hasSize(2);
+  }
+
   @Test
   void eachFaultHasOneRowForItsStartAndOneForItsEnd() {
     Explanation explanation =

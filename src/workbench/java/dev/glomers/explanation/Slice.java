@@ -1,5 +1,7 @@
 package dev.glomers.explanation;
 
+import static java.util.stream.Collectors.toCollection;
+
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.Focus;
 import dev.glomers.explanation.focus.Subject;
@@ -10,6 +12,7 @@ import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.history.Operation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.workload.Gravity;
+import dev.glomers.workload.evidence.CommonAnomalies;
 import dev.glomers.workload.evidence.SourceLine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -143,22 +146,45 @@ final class Slice {
 
   /**
    * Adds all calls until the anomaly if they are few, and all messages between servers too if they
-   * fit. A final call that only looks at another node cannot have caused the anomaly.
+   * fit. If the final calls make them too many, it leaves out those that succeeded at other nodes.
    */
   private void addSmallRun() {
-    List<RecordedMessage> requests =
+    List<Call> calls =
         run.calls().stream()
-            .filter(call -> call.isOfMainPhase() || isAtFailingNode(call))
-            .map(Call::request)
-            .filter(request -> request.operation().isPresent() && focus.precedesEnd(request))
-            .toList();
-    if (requests.size() <= MAX_CALLS_OF_SMALL_RUN) {
-      requests.forEach(request -> request.exchange().forEach(this::add));
-      addIfRoom(
-          focus.serverMessages().stream()
-              .filter(message -> !selected.contains(message) && !servesHiddenCall(message))
-              .toList());
+            .filter(call -> call.request().operation().isPresent())
+            .filter(call -> focus.precedesEnd(call.request()))
+            .collect(toCollection(ArrayList::new));
+    if (calls.size() > MAX_CALLS_OF_SMALL_RUN) {
+      calls.removeIf(call -> !call.isOfMainPhase() && !isAtFailingNode(call) && !call.hasFailed());
     }
+    // A storm has few calls only because its messages have cut the run short.
+    if (calls.size() > MAX_CALLS_OF_SMALL_RUN
+        || run.run().anomalies().stream().anyMatch(CommonAnomalies.STORM::matches)) {
+      return;
+    }
+    calls.forEach(call -> call.request().exchange().forEach(this::add));
+    List<RecordedMessage> others =
+        focus.serverMessages().stream()
+            .filter(message -> !selected.contains(message) && !servesHiddenCall(message))
+            .toList();
+    if (selected.size() + others.size() <= MAX_MESSAGES) {
+      for (RecordedMessage message : others) {
+        if (message.request().map(selected::contains).orElse(!hasEnoughCopies(message))) {
+          add(message);
+        }
+      }
+    }
+  }
+
+  /** The same request to a store is another step of the work if it serves another call. */
+  private boolean hasEnoughCopies(RecordedMessage message) {
+    return selected.stream()
+            .filter(message::isCopyOf)
+            .filter(
+                copy ->
+                    !copy.isToService() || run.firstCauseOf(copy).equals(run.firstCauseOf(message)))
+            .count()
+        >= MAX_REPETITIONS;
   }
 
   private boolean servesHiddenCall(RecordedMessage message) {
@@ -194,7 +220,8 @@ final class Slice {
     boolean isRepetition =
         !added.isEmpty()
             && added.get(0).isBetweenServers()
-            && countsByShape.getOrDefault(shapeOf(added.get(0)), 0) >= MAX_REPETITIONS;
+            && (countsByShape.getOrDefault(shapeOf(added.get(0)), 0) >= MAX_REPETITIONS
+                || hasEnoughCopies(added.get(0)));
     if (!isRepetition && added.stream().noneMatch(focus::isAboutAnotherKey)) {
       addIfRoom(added);
     }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.WasmPlatform;
 import dev.glomers.history.Evidence;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -80,23 +82,28 @@ class StormProbeTest {
     }
   }
 
-  private static Optional<Run> probe(int hops, int messagesPerTick) {
+  private static StormProbe probe(int hops, int messagesPerTick) {
     Simulation simulation =
         Simulation.of(
             Parts.find().get("3b").tests().get(0),
             node -> new Relayer(node.bus(), node.scheduler(), hops, messagesPerTick));
-    return StormProbe.run(simulation, /* runsBeans= */ true, 1).findUnboundedGrowth();
+    return StormProbe.run(simulation, /* runsBeans= */ true, 1);
   }
 
   @Test
-  void messagesThatMultiplyAreAStorm() {
-    assertThat(probe(/* hops= */ Integer.MAX_VALUE, /* messagesPerTick= */ 0)).isPresent();
+  void messagesThatMultiplyAreAStormWhoseRowsHaveNoReads() {
+    StormProbe probe = probe(/* hops= */ Integer.MAX_VALUE, /* messagesPerTick= */ 0);
+    Run storm = probe.findUnboundedGrowth().orElseThrow();
+
+    assertThat(Explainer.explain(storm, probe.transcript, Figures.NONE).orElseThrow().rows())
+        .anyMatch(row -> row.text().contains("broadcast"))
+        .noneMatch(row -> row.text().contains("read"));
   }
 
   @Test
   @Tag("long")
   void heavyTrafficOfTimersIsNoStormAlthoughOtherMessagesAreForwarded() {
-    assertThat(probe(/* hops= */ 3, /* messagesPerTick= */ 10)).isEmpty();
+    assertThat(probe(/* hops= */ 3, /* messagesPerTick= */ 10).findUnboundedGrowth()).isEmpty();
   }
 
   /** Probes nodes that relay for some hops, beside timers that fire each millisecond in vain. */
