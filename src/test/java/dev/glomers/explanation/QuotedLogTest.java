@@ -40,51 +40,26 @@ class QuotedLogTest {
   }
 
   @Test
-  void stackTraceIsQuotedFromItsStart() {
+  void exceptionThatTheAnomalyQuotesAddsOnlyItsFrames() {
     transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
 
-    assertThat(quotationOf("starting\n" + STACK_TRACE))
-        .containsExactly(FIRST_LINE, "  " + OWN_FRAME);
-  }
-
-  @Test
-  void causeBelongsToItsStackTrace() {
-    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
-
-    assertThat(quotationOf(STACK_TRACE + "Caused by: java.io.IOException\n\t... 3 more"))
-        .containsExactly(FIRST_LINE, "  " + OWN_FRAME);
-  }
-
-  @Test
-  void framesComeFromTheLastExceptionWithTheSameNodeAndText() {
-    transcript.raised(0, "n0", ERROR, List.of("at an earlier exception"));
-    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
-    transcript.raised(0, "n1", ERROR, List.of("at another node"));
-
-    assertThat(quotationOf(STACK_TRACE)).containsExactly(FIRST_LINE, "  " + OWN_FRAME);
+    assertThat(quotationOf("starting\n" + STACK_TRACE)).isEmpty();
+    Explanation explanation = Explainer.explain(run, transcript, Figures.NONE).orElseThrow();
+    assertThat(explanation.facts()).flatMap(Fact::quotation).containsExactly(OWN_FRAME);
+    assertThat(explanation.facts()).noneMatch(fact -> fact.sentence().contains(ERROR));
   }
 
   @Test
   void logThatGoesOnAfterAStackTraceIsQuotedFromTheError() {
-    transcript.raised(0, "n0", ERROR, List.of(OWN_FRAME));
-
-    assertThat(quotationOf(STACK_TRACE + "retrying"))
-        .containsExactly(FIRST_LINE, "  " + OWN_FRAME, "0.000 s  n0: retrying");
+    assertThat(quotationOf(STACK_TRACE + "Caused by: java.io.IOException\nretrying"))
+        .startsWith(FIRST_LINE, "  " + OWN_FRAME)
+        .endsWith("0.000 s  n0: retrying");
   }
 
-  /** Python writes the innermost frame and the exception last. */
   @Test
-  void pythonTracebackIsQuotedWithItsExceptionFirst() {
-    transcript.raised(0, "n0", ERROR, List.of("File \"echo.py\", line 9, in echo", "assert False"));
-    String traceback =
-        """
-        Traceback (most recent call last):
-          File "echo.py", line 9, in echo
-            assert False
-        AssertionError
-        """;
-
-    assertThat(quotationOf(traceback)).hasSize(3).startsWith(FIRST_LINE);
+  void errorOfRustIsQuotedWithItsCause() {
+    assertThat(quotationOf("no count\n\nCaused by:\n    invalid digit"))
+        .containsExactly("0.000 s  n0: no count", "  Caused by:", "  invalid digit");
   }
 
   @ParameterizedTest

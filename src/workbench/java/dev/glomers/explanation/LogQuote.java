@@ -2,13 +2,10 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
-import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.explanation.recording.Transcript.LogEntry;
-import dev.glomers.simulation.world.World;
 import dev.glomers.support.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -22,7 +19,7 @@ final class LogQuote {
 
   /** Matches a line that continues a record. Each line begins with its node's ID. */
   private static final Pattern CONTINUATION =
-      Pattern.compile("\\S+: (\\t|  |}?$|Caused by: |goroutine \\d+ \\[|stack backtrace:|note: )");
+      Pattern.compile("\\S+: (\\t|  |}?$|Caused by:|goroutine \\d+ \\[|stack backtrace:|note: )");
 
   /** Matches the place of a Go frame, which follows a line that is not indented. */
   private static final Pattern GO_PLACE = Pattern.compile("\\S+: \\t.*[.]go:\\d");
@@ -34,9 +31,8 @@ final class LogQuote {
    * If one of those records has a stack trace, the quote begins there, and has its first frames.
    */
   static List<String> of(Focus focus) {
-    Transcript transcript = focus.run().transcript();
     List<LogEntry> log =
-        transcript.log().stream()
+        focus.run().transcript().log().stream()
             .filter(line -> focus.failingNode().filter(line.node()::equals).isPresent())
             .filter(line -> line.timeNanos() <= focus.endNanos() && focus.violator().isEmpty())
             .toList();
@@ -47,8 +43,7 @@ final class LogQuote {
       boolean isGoFrame =
           start + 1 < end && GO_PLACE.matcher(log.get(start + 1).text()).lookingAt();
       if (!isGoFrame && !CONTINUATION.matcher(first.text()).lookingAt()) {
-        List<String> frames =
-            findRecordedFrames(first, transcript).orElse(toFrames(log.subList(start + 1, end)));
+        List<String> frames = toFrames(log.subList(start + 1, end));
         quote.addAll(0, frames.stream().map("  "::concat).toList());
         quote.add(0, Phrases.time(first.timeNanos()) + "  " + cut(first.text()));
         if (!frames.isEmpty()) {
@@ -58,18 +53,6 @@ final class LogQuote {
       }
     }
     return quote;
-  }
-
-  /**
-   * Finds the innermost frames of a line that names a recorded exception. Exceptions are recorded
-   * with a delay, so the line is matched by its text.
-   */
-  private static Optional<List<String>> findRecordedFrames(LogEntry line, Transcript transcript) {
-    return transcript.errors().stream()
-        .filter(error -> line.text().equals(World.labelLine(error.node(), error.text())))
-        .map(LogEntry::frames)
-        .filter(frames -> !frames.isEmpty())
-        .reduce((earlier, later) -> later);
   }
 
   private static List<String> toFrames(List<LogEntry> lines) {

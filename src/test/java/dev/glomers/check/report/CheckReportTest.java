@@ -10,6 +10,8 @@ import dev.glomers.check.ladder.PartResult.Passed;
 import dev.glomers.check.selection.BeanCheck;
 import dev.glomers.check.selection.CheckResult;
 import dev.glomers.check.selection.PartStatus;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Figures;
@@ -27,6 +29,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -167,6 +170,27 @@ class CheckReportTest {
     assertThat(unwrap(lines))
         .containsOnlyOnce("to visualize:")
         .containsOnlyOnce("throw new RpcException");
+  }
+
+  @Test
+  void logLeavesTheLastScreenBeforeTheSourceLines() {
+    Finding finding = statusOf("3a").result().finding().orElseThrow();
+    Explanation real = finding.report().explanation();
+    List<String> log = Collections.nCopies(20, "a line of the log");
+    FailureReport report =
+        finding
+            .report()
+            .with(
+                new Explanation(
+                    real.headline(), real.rows(), List.of(), List.of(), log, real.source(), ""));
+    Finding verbose =
+        new Finding("", true, report, Optional.empty(), Optional.empty(), Optional.empty());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+    FindingPrinter.print(new Console(new PrintStream(bytes, true, UTF_8)), List.of(), verbose, 24);
+
+    assertThat(bytes.toString(UTF_8))
+        .containsSubsequence("a line of the log", "→ n0 read", "throw new RpcException");
   }
 
   @ParameterizedTest

@@ -11,9 +11,9 @@ import java.util.List;
 
 /**
  * Prints a finding so that the last screen has its anomaly, its rows and the command that repeats
- * its run. Nothing is left out. If the finding is taller than the screen, the other commands and
- * the source lines move to the top. If the rest is still too tall, it loses its empty lines, and
- * the anomaly follows its rows.
+ * its run. Nothing is left out. While the finding is taller than the screen, first the other
+ * commands move to the top, then the node's log, and then the source lines. If the rest is still
+ * too tall, it loses its empty lines, and the anomaly follows its rows.
  */
 final class FindingPrinter {
   private FindingPrinter() {}
@@ -39,19 +39,24 @@ final class FindingPrinter {
     int room = height - headline.size() - details.size() - replay.size() - 1;
 
     out.printSection(printer.rule(report.explanation().headline()));
-    List<String> sections = printer.sections(explanation);
     List<String> lastCommands = new ArrayList<>(replay);
-    if (sections.size() + otherCommands.size() <= room) {
+    if (printer.sections(explanation).size() + otherCommands.size() <= room) {
       lastCommands.addAll(otherCommands);
     } else {
       out.printSection(otherCommands);
-      List<String> source = printer.source(explanation.source());
-      if (!source.isEmpty()) {
-        out.printParagraph("The explanation below cites these lines:");
-        source.forEach(out::println);
-      }
-      sections = printer.sections(explanation.withoutSource());
     }
+    // Without source lines, the log is the only view into the node, so it stays.
+    List<String> source = printer.source(explanation.source());
+    if (!source.isEmpty() && printer.sections(explanation).size() > room) {
+      out.printSection(printer.log(explanation.log()));
+      explanation = explanation.withoutLog();
+    }
+    if (!source.isEmpty() && printer.sections(explanation).size() > room) {
+      out.printParagraph("The explanation below cites these lines:");
+      source.forEach(out::println);
+      explanation = explanation.withoutSource();
+    }
+    List<String> sections = printer.sections(explanation);
     out.println("");
     verdict.forEach(out::println);
     // The verdict has named the test, so only another run, such as a shrunk one, needs a title.

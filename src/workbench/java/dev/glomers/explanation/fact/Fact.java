@@ -23,7 +23,7 @@ public record Fact(
     /** A node wrote an exception or a panic to its stderr, and kept running. */
     LOGGED_ERROR,
 
-    /** A bean threw an exception, which a later stage may have handled. */
+    /** A node threw an exception, which a later stage or an error reply may have handled. */
     THROWN_EXCEPTION,
 
     /** A reply has an {@code in_reply_to} that names no request of its receiver. */

@@ -50,22 +50,28 @@ final class ReplyFacts {
     return facts.stream().flatMap(Optional::stream);
   }
 
-  /** Finds the first exception from each place, unless the anomaly itself quotes it. */
+  /** Finds the first exception from each place. */
   private List<Optional<Fact>> findLoggedErrors() {
     Map<String, Transcript.LogEntry> firstByPlace = new LinkedHashMap<>();
     focus.run().transcript().errors().stream()
         .filter(error -> error.timeNanos() <= focus.endNanos())
         .forEach(error -> firstByPlace.putIfAbsent(error.place(), error));
-    String quoted = focus.evidence().description();
     return firstByPlace.values().stream()
         .limit(MAX_LOGGED_ERRORS)
-        .filter(error -> !quoted.contains(error.text()))
         .map(this::describeLoggedError)
         .toList();
   }
 
+  /** An anomaly that quotes an error reply has its text, and one that quotes a crash has all. */
   private Optional<Fact> describeLoggedError(Transcript.LogEntry error) {
-    return describe(Kind.LOGGED_ERROR, error.node() + " wrote to its stderr", error);
+    if (!focus.evidence().description().contains(error.text())) {
+      return describe(
+          Kind.LOGGED_ERROR, error.node() + " wrote to its stderr", error, ": " + error.text());
+    }
+    return focus.violator().isPresent() || error.frames().isEmpty()
+        ? Optional.empty()
+        : describe(
+            Kind.THROWN_EXCEPTION, error.node() + " wrote that error to its stderr", error, ".");
   }
 
   /** Finds the first exception of each place that {@link #findLoggedErrors} does not know. */
@@ -82,14 +88,14 @@ final class ReplyFacts {
 
   private Optional<Fact> describeThrownException(Transcript.Tally tally) {
     String event = "A %s of %s threw".formatted(tally.source(), tally.first().node());
-    return describe(Kind.THROWN_EXCEPTION, event, tally.first());
+    return describe(Kind.THROWN_EXCEPTION, event, tally.first(), ": " + tally.first().text());
   }
 
   /** Marks the last message before the error that the node did not answer with a success. */
-  private Optional<Fact> describe(Kind kind, String event, Transcript.LogEntry error) {
+  private Optional<Fact> describe(
+      Kind kind, String event, Transcript.LogEntry error, String ending) {
     String sentence =
-        "%s at %s, after this message: %s"
-            .formatted(event, Phrases.time(error.timeNanos()), error.text());
+        "%s at %s, after this message%s".formatted(event, Phrases.time(error.timeNanos()), ending);
     return focus.run().messages().stream()
         .filter(
             message ->

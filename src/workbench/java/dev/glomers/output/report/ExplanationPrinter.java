@@ -113,9 +113,15 @@ public record ExplanationPrinter(Layout layout) {
     for (Wait wait : explanation.waits()) {
       lines.addAll(withStack(layout.item(wait.sentence()), wait.stack()));
     }
-    if (!explanation.log().isEmpty()) {
-      lines.add("The node's log until then ends with:");
-      explanation.log().forEach(line -> lines.addAll(layout.item("  " + line)));
+    lines.addAll(log(explanation.log()));
+    return lines;
+  }
+
+  public List<String> log(List<String> log) {
+    List<String> lines = new ArrayList<>();
+    if (!log.isEmpty()) {
+      lines.add("The node's log until the anomaly ends with:");
+      log.forEach(line -> lines.addAll(layout.item("  " + line)));
     }
     return lines;
   }
