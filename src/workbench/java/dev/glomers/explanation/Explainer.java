@@ -18,6 +18,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Preemption;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
@@ -73,7 +74,8 @@ public final class Explainer {
   /**
    * Does the same, and lets the caller add source lines and fields to the chosen messages.
    *
-   * @param simulation repeats the run to learn whether its failure needs a fault; may be null
+   * @param simulation repeats the run to learn whether its failure needs a fault or a preemption;
+   *     may be null
    */
   public static Optional<Explanation> explain(
       @Nullable Simulation simulation,
@@ -134,24 +136,29 @@ public final class Explainer {
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
     StoreWork work = new StoreWork(focus, storeCalls);
     List<RecordedMessage> slice = Slice.select(focus, path, work, facts, leads);
+    Optional<Preemption> preemption =
+        simulation == null ? Optional.empty() : NeededPreemption.find(simulation, run);
     if (simulation != null
+        && preemption.isEmpty()
         && !NeededFault.isShown(focus, slice)
         && NeededFault.passesWithoutFaults(simulation, run.run())) {
       slice = new NeededFault(focus).addTouchedExchange(slice);
     }
     addDetails.accept(slice);
-    List<Row> rows = Timeline.rows(focus, slice, facts);
+    List<Row> rows = Timeline.rows(focus, slice, facts, preemption);
     Waits waits = new Waits(focus);
     List<Wait> blocked = waits.describe();
     List<Wait> blockedOrSilent =
         Stream.concat(blocked.stream(), waits.describeSilentHandlers(slice).stream()).toList();
+    List<SourceLine> suspectLines = linesOfErrors(focus, facts);
+    preemption.map(Explainer::linesAround).ifPresent(suspectLines::addAll);
     return new Explanation(
         headlineOf(anomaly),
         rows,
         facts,
         blockedOrSilent,
         blocked.isEmpty() && pointsToLocalState(facts) ? LogQuote.of(focus) : List.of(),
-        citedLines(linesOfErrors(focus, facts), blockedOrSilent, rows),
+        citedLines(suspectLines, blockedOrSilent, rows),
         Hints.choose(focus, path, kind, facts, waits));
   }
 
@@ -220,6 +227,18 @@ public final class Explainer {
     return lines;
   }
 
+  /** The two accesses of a race lie before and after the line that was interrupted. */
+  private static List<SourceLine> linesAround(Preemption preemption) {
+    return preemption.origin().stack().stream()
+        .limit(1)
+        .flatMap(
+            line ->
+                Stream.of(
+                    new SourceLine(line.path(), line.number() - 1),
+                    new SourceLine(line.path(), line.number() + 1)))
+        .toList();
+  }
+
   /**
    * Returns whether no fact finds fault with a message, so that only the node's log can say more.
    */
@@ -228,8 +247,8 @@ public final class Explainer {
   }
 
   private static List<CitedLine> citedLines(
-      List<SourceLine> ofErrors, List<Wait> waits, List<Row> rows) {
-    List<SourceLine> lines = new ArrayList<>(ofErrors);
+      List<SourceLine> suspects, List<Wait> waits, List<Row> rows) {
+    List<SourceLine> lines = new ArrayList<>(suspects);
     waits.forEach(wait -> lines.addAll(wait.stack()));
     rows.forEach(row -> lines.addAll(row.stack()));
     return lines.stream()
@@ -261,7 +280,7 @@ public final class Explainer {
     StoreWork work = new StoreWork(focus, StoreCall.among(focus.serverMessages()));
     List<RecordedMessage> slice = Slice.select(focus, new ValuePath(focus), work, facts, List.of());
     addDetails.accept(slice);
-    List<Row> rows = Timeline.rows(focus, slice, facts);
+    List<Row> rows = Timeline.rows(focus, slice, facts, Optional.empty());
     List<String> details = slowest.map(Evidence::summary).stream().toList();
     return new Explanation(
         headlineOf(exceeded, details),
@@ -269,7 +288,7 @@ public final class Explainer {
         facts,
         /* waits= */ List.of(),
         /* log= */ List.of(),
-        citedLines(/* ofErrors= */ List.of(), /* waits= */ List.of(), rows),
+        citedLines(/* suspects= */ List.of(), /* waits= */ List.of(), rows),
         hasTooManyMessages ? Hints.TOO_MANY_MESSAGES : Hints.TOO_SLOW);
   }
 }

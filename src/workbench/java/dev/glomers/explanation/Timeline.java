@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 
 /** Turns the messages of a slice, their delays and the faults of the run into rows. */
@@ -41,7 +41,11 @@ final class Timeline {
   }
 
   /** Returns the rows in the order of their times. */
-  static List<Row> rows(Focus focus, List<RecordedMessage> messages, List<Fact> facts) {
+  static List<Row> rows(
+      Focus focus,
+      List<RecordedMessage> messages,
+      List<Fact> facts,
+      Optional<Preemption> preemption) {
     Timeline timeline = new Timeline(focus, messages, facts);
     List<Row> rows =
         new ArrayList<>(new FaultRows(focus.run().transcript()).select(focus, messages));
@@ -49,10 +53,7 @@ final class Timeline {
         latest(
             messages.stream().filter(timeline::arrivedLate).map(Timeline::toArrivalRow).toList()));
     rows.addAll(latest(timeline.slowServiceRows()));
-    Preemption.mostRelevant(focus.run().transcript().preemptions(), timeline::relevanceOf).stream()
-        .map(timeline::toNote)
-        .distinct()
-        .forEach(rows::add);
+    preemption.map(timeline::toNote).ifPresent(rows::add);
     messages.stream()
         .sorted(Comparator.comparingLong(message -> timeline.anchorOf(message).id()))
         .forEachOrdered(message -> rows.add(timeline.toRow(message)));
@@ -187,35 +188,43 @@ final class Timeline {
     return message.hasArrived() && message.longestDelay().isNotable(wasOvertaken);
   }
 
-  /** Ranks a preemption from 0, if it is unrelated, to 4, if both of its handlers matter. */
-  private int relevanceOf(Preemption preemption) {
-    if (focus.evidence() instanceof ProtocolViolation.Exited exit) {
-      boolean followsRows =
-          messages.stream().allMatch(shown -> shown.sentNanos() <= preemption.timeNanos());
-      return preemption.node().equals(exit.node()) && followsRows ? 1 : 0;
-    }
-    Optional<RecordedMessage> cause = focus.run().message(preemption.origin().causeId());
-    boolean isShown = cause.filter(messages::contains).isPresent();
-    if (messages.stream().anyMatch(shown -> preemption.overtakerIds().contains(shown.id()))) {
-      // The slice has the clients' requests that matter, but it may lack a peer's message.
-      return cause.map(handled -> isShown || !handled.isFromClient() ? 4 : 2).orElse(3);
-    }
-    boolean precedesRow =
-        messages.stream().anyMatch(shown -> preemption.isAt(shown.src(), shown.sentNanos()));
-    return isShown || (cause.isEmpty() && precedesRow) ? 1 : 0;
-  }
-
+  /**
+   * Returns a row such as {@code n0 preempts c3's send and runs c4's poll}. Of several overtakers,
+   * it names the one that has crashed the node, or else prefers those with a row, and then those
+   * that ran the interrupted handler too.
+   */
   private Row toNote(Preemption preemption) {
-    // A thread that outlives the reply to its request, as a ticker does, has work of its own.
-    Predicate<RecordedMessage> isPending =
-        request ->
-            request.reply().stream().allMatch(reply -> reply.sentNanos() >= preemption.timeNanos());
+    Optional<RecordedMessage> interrupted = findPending(preemption.origin().causeId(), preemption);
+    Optional<String> type = interrupted.map(RecordedMessage::type);
+    Comparator<RecordedMessage> bySuspicion =
+        Comparator.<RecordedMessage, Boolean>comparing(messages::contains)
+            .thenComparing(message -> type.equals(Optional.of(message.type())));
+    Optional<RecordedMessage> overtaker =
+        preemption.overtakerIds().stream()
+            .flatMap(id -> findPending(id, preemption).stream())
+            .reduce(
+                focus.violator().isPresent()
+                    ? (earlier, later) -> later
+                    : BinaryOperator.maxBy(bySuspicion));
     String text =
-        preemption.describe(
-            id -> focus.run().message(id).filter(isPending).map(Timeline::nameOf),
-            id -> focus.violator().isEmpty() && messages.stream().anyMatch(row -> row.id() == id));
+        "%s preempts %s and runs %s"
+            .formatted(
+                preemption.node(),
+                interrupted.map(Timeline::nameOf).orElse("a thread"),
+                overtaker.map(Timeline::nameOf).orElse("another thread"));
     return new Row.Note(
         preemption.timeNanos(), preemption.node(), text, preemption.origin().stack());
+  }
+
+  /** A thread that outlives the reply to its request, as a ticker does, has work of its own. */
+  private Optional<RecordedMessage> findPending(long id, Preemption preemption) {
+    return focus
+        .run()
+        .message(id)
+        .filter(
+            request ->
+                request.reply().stream()
+                    .allMatch(reply -> reply.sentNanos() >= preemption.timeNanos()));
   }
 
   private static String nameOf(RecordedMessage message) {

@@ -46,6 +46,7 @@
  *   <li>The package {@code fact} checks which facts hold around those calls.
  *   <li>{@code Slice} selects the few messages that led to the anomaly, with examples from {@code
  *       BackgroundWork}. {@code Timeline} turns them into rows, and adds the {@code FaultRows}.
+ *       Replays find the {@code NeededFault} and the {@code NeededPreemption}.
  *   <li>{@code Waits} adds the lines at which goroutines are blocked, and {@code Hints} at most one
  *       hint. A caller may add the text of the cited lines with {@code SourceFiles}.
  * </ol>

@@ -185,6 +185,10 @@ final class Execution {
     world.stormGuard().limitEventsPerSecond(limit);
   }
 
+  void limitPreemptions(long limit) {
+    world.faults().setMaxPreemptions(limit);
+  }
+
   void provokeWeaknesses() {
     clients.workload().provokeWeaknesses();
   }

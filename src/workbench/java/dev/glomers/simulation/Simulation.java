@@ -233,6 +233,14 @@ public final class Simulation {
   }
 
   /**
+   * Returns a copy whose runs preempt no thread after a number of preemptions. Until then, such a
+   * run is the same as without the limit.
+   */
+  public Simulation limitingPreemptions(long limit) {
+    return withSetUp(execution -> execution.limitPreemptions(limit));
+  }
+
+  /**
    * Returns a copy whose clients end with probes that provoke a weakness, such as a commit of a
    * lower offset. No command can repeat such a run, so this suits real processes.
    */

@@ -61,7 +61,7 @@ class GoRequestsTest {
     performer.beginRun();
     byte[] line = (action + "\n").getBytes(UTF_8);
     return performer.step(
-        new Step.Request(0, 1, 0, false, 1, SECOND, 1_000_000 * SECOND, Step.Mode.RUN, line));
+        new Step.Request(0, 1, 0, false, 0, 1, SECOND, 1_000_000 * SECOND, Step.Mode.RUN, line));
   }
 
   /** Asserts that an action runs to its end, and returns the request that it was refused. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.explanation.Explainer;
-import dev.glomers.explanation.Row;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.WasmModule;
@@ -98,14 +97,15 @@ class CargoProjectTest {
   @ParameterizedTest
   @ValueSource(strings = {"preemption", "interleaving"})
   void raceIsExplainedByThePreemptionBetweenTwoLocks(String fault) throws IOException {
-    Transcript transcript = new Transcript();
-    Run run = run(threads, PREEMPTED_IDS.but().nemesis(List.of(fault)).build(), "race", transcript);
+    OfficialTest test = PREEMPTED_IDS.but().nemesis(List.of(fault)).build();
+    try (EnginePool engines = new EnginePool(NodeJs.find(), threads, List.of("race"))) {
+      Simulation simulation = Simulation.of(test, new WasmPlatform(engines));
 
-    assertThat(Explainer.explain(run, transcript, Figures.NONE).orElseThrow().rows())
-        .filteredOn(
-            row -> row.text().matches("n\\d preempts c\\d+'s generate and runs c\\d+'s generate"))
-        .flatExtracting(Row::stack)
-        .contains(lineThat("locks again"));
+      assertThat(Explainer.explain(simulation, 1, Figures.NONE).orElseThrow().rows())
+          .filteredOn(row -> row.text().contains(" preempts "))
+          .singleElement()
+          .satisfies(row -> assertThat(row.stack()).contains(lineThat("locks again")));
+    }
   }
 
   @Test

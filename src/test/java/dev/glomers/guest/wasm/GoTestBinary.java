@@ -135,6 +135,7 @@ final class GoTestBinary implements AutoCloseable {
                   /* incarnation= */ 1,
                   Math.scalb(switching.probability, -halvings),
                   switching == Switching.INTERLEAVING,
+                  Integer.MAX_VALUE,
                   random.nextLong(),
                   nanos,
                   EPOCH_NANOS + nanos,

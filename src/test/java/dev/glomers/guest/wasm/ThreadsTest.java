@@ -52,7 +52,16 @@ class ThreadsTest {
       throws IOException {
     return engine.step(
         new Step.Request(
-            0, 1, preemption, false, seed, nanos, 1, Step.Mode.RUN, input.getBytes(UTF_8)));
+            0,
+            1,
+            preemption,
+            false,
+            Integer.MAX_VALUE,
+            seed,
+            nanos,
+            1,
+            Step.Mode.RUN,
+            input.getBytes(UTF_8)));
   }
 
   private static Step.Result start(String command, double preemption, long seed)
@@ -119,7 +128,8 @@ class ThreadsTest {
   @Requires(Tool.VERSIONS)
   void oldestNodeJsThatIsAcceptedRunsThreads() throws IOException {
     NodeJs oldest = NodeJs.of(ToolVersions.nodeJs("24").toString());
-    Step.Request count = new Step.Request(0, 1, 0, false, 1, 1, 1, Step.Mode.RUN, new byte[] {'c'});
+    Step.Request count =
+        new Step.Request(0, 1, 0, false, 0, 1, 1, 1, Step.Mode.RUN, new byte[] {'c'});
 
     try (Engine oldEngine = module.startEngine(oldest, List.of())) {
       assertThat(oldEngine.step(count).stdout()).containsExactly(WHOLE_COUNT, GLOBAL_OF_MAIN);

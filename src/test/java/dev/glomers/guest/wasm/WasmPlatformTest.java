@@ -298,13 +298,24 @@ class WasmPlatformTest {
   }
 
   @Test
-  void threeOfFourExplanationsOfARaceShowThePreemptionAfterTheUnlock() throws IOException {
+  void explanationOfARaceShowsOnlyThePreemptionThatItNeeds() throws IOException {
     Simulation simulation = simulation(INTERLEAVED_IDS, shared("read-after-unlock"));
 
-    assertThat(failures(simulation, "duplicate").limit(8))
+    assertThat(failures(simulation, "duplicate").limit(3))
         .map(failed -> preemptedLines(simulation, failed.seed()))
-        .filteredOn(lines -> lines.contains("s.mu.Unlock()"))
-        .hasSizeGreaterThanOrEqualTo(6);
+        .hasSize(3)
+        .containsOnly(List.of("s.mu.Unlock()"));
+  }
+
+  /** The nodes count separately, so their IDs collide whatever their goroutines do. */
+  @Test
+  void explanationShowsNoPreemptionIfTheFailureNeedsNone() throws IOException {
+    OfficialTest twoNodes = INTERLEAVED_IDS.but().nodeCount(2).concurrency("4").rate(50).build();
+    Simulation simulation = simulation(twoNodes, shared("spinlock"));
+
+    assertThat(simulation.run(1).effects()).containsKey("interleaving: preempted");
+    assertThat(Explainer.explain(simulation, 1, Figures.NONE).orElseThrow().rows())
+        .noneMatch(row -> row.text().contains("preempts"));
   }
 
   private static List<String> preemptedLines(Simulation simulation, long seed) {

@@ -51,13 +51,6 @@ record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
     return frames.stream().anyMatch(GoFrame::isOwnCode);
   }
 
-  /** Returns whether the goroutine only reads, decodes, logs or sends a message. */
-  boolean isInPlumbing() {
-    boolean isInIo =
-        Stream.of(LIBRARY, "encoding/json.", "bufio.", "log.", "os.").anyMatch(this::isIn);
-    return !hasOwnCode() || isInIo;
-  }
-
   /** Returns whether Maelstrom's library has started the goroutine to handle a request. */
   boolean isHandlerOfLibrary() {
     return frames.stream()

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.Observations;
 import dev.glomers.guest.wasm.TimeSlice;
-import dev.glomers.guest.wasm.TimeSlice.End;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.workload.evidence.SourceLine;
@@ -28,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code goroutines}: the goroutine that has exited, or all goroutines after a dump. A dump
  *       also has the handlers that sent nothing, in the state {@code returned}.
  *   <li>{@code slices}: the step's time slices, if a fault preempts goroutines. Each has a {@code
- *       thread}, a {@code cause}, and a {@code stack} if it has ended in a preemption.
+ *       thread} and a {@code cause}. If it has ended in a {@code preemption}, it has that number
+ *       and a {@code stack}.
  * </ul>
  *
  * <p>A goroutine has the number of its {@code stack}, its {@code state}, and as its {@code cause}
@@ -92,13 +92,11 @@ final class ObserverReports implements Observations {
   }
 
   private TimeSlice toTimeSlice(JsonNode slice) {
-    int thread = slice.path("thread").asInt();
-    if (!slice.has("stack")) {
-      return new TimeSlice(thread, End.VOLUNTARY, new Origin(causeOf(slice), List.of()));
-    }
-    GoStack stack = stackOf(slice).stack();
-    End end = stack.isInPlumbing() ? End.IN_PLUMBING : End.IN_LOGIC;
-    return new TimeSlice(thread, end, new Origin(causeOf(slice), stack.ownLines()));
+    List<SourceLine> lines = slice.has("stack") ? stackOf(slice).stack().ownLines() : List.of();
+    return new TimeSlice(
+        slice.path("thread").asInt(),
+        slice.path("preemption").asInt(),
+        new Origin(causeOf(slice), lines));
   }
 
   @Override

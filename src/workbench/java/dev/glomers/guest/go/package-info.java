@@ -23,8 +23,9 @@
  * <pre>
  * edit           script           what passes between them
  * GoSystemCalls  adapter.mjs      the script sets process_id
- * GoPreemption   adapter.mjs      the script sets preemption_threshold and preemption_random
- *                                 before each step, and reads preemption_count after it
+ * GoPreemption   adapter.mjs      the script sets preemption_threshold, preemption_random and
+ *                                 preemption_limit before each step, and reads preemption_count
+ *                                 after it; go-observer.mjs also reads that count
  * GoInterleaving adapter.mjs      the same, with interleaving_threshold
  * GoRefusals     adapter.mjs      reported calls -1 to -9, such as a use of the network
  * GoObservation  go-observer.mjs  the script sets is_observed, and reads stack_pointer and

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.Observations;
 import dev.glomers.guest.wasm.TimeSlice;
-import dev.glomers.guest.wasm.TimeSlice.End;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
@@ -28,8 +27,8 @@ import java.util.Queue;
  *       frame is the index of a function and an offset in the module.
  *   <li>{@code writers}: the number of a stack for each line that the step has written to stdout.
  *   <li>{@code slices}: the step's time slices, if a fault preempts threads. Each has a {@code
- *       thread}, the number of a line of stdin as its {@code cause} if that is known, and a {@code
- *       stack} if it has ended in a preemption.
+ *       thread}, and the number of a line of stdin as its {@code cause} if that is known. If it has
+ *       ended in a {@code preemption}, it has that number and a {@code stack}.
  *   <li>{@code blocked}: after a dump, the number of each blocked thread's stack.
  *   <li>{@code end}: the {@code stack} on which the guest has ended, and {@code isMainThread}.
  * </ul>
@@ -88,14 +87,11 @@ final class RustReports implements Observations {
   }
 
   private TimeSlice toTimeSlice(JsonNode slice) {
-    int thread = slice.path("thread").asInt();
     long causeId = slice.has("cause") ? inputIds.get(slice.path("cause").asInt()) : Origin.NO_CAUSE;
-    if (!slice.has("stack")) {
-      return new TimeSlice(thread, End.VOLUNTARY, new Origin(causeId, List.of()));
-    }
-    RustStack stack = stacks.get(slice.path("stack").asInt());
-    End end = stack.isInPlumbing() ? End.IN_PLUMBING : End.IN_LOGIC;
-    return new TimeSlice(thread, end, new Origin(causeId, stack.ownLines()));
+    List<SourceLine> lines =
+        slice.has("stack") ? stacks.get(slice.path("stack").asInt()).ownLines() : List.of();
+    return new TimeSlice(
+        slice.path("thread").asInt(), slice.path("preemption").asInt(), new Origin(causeId, lines));
   }
 
   @Override

@@ -106,11 +106,6 @@ record RustStack(List<Frame> frames) {
                         .anyMatch(line -> line.path().endsWith(FILE_OF_CATCH_UNWIND)));
   }
 
-  /** Returns whether the thread only reads, decodes, dispatches, logs or sends a message. */
-  boolean isInPlumbing() {
-    return ownLines().isEmpty() || isIn("serde|3std2io|3std6thread|[Ss]td(in|out|err)");
-  }
-
   /** Returns what a blocked thread waits for. A thread that reads stdin counts as running. */
   Activity activity() {
     boolean waitsForLock = isIn("(lock|read|write)_contended|lock_(shared_|exclusive_)?slow");

@@ -3,74 +3,37 @@ package dev.glomers.guest.wasm;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Preemption;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * A part of a step in which one thread or goroutine ran without interruption.
  *
+ * @param preemption the number, counted from 1 within the step, of the preemption that has ended
+ *     the slice; 0 if the thread has blocked or finished
  * @param origin the message that the thread was handling, and the lines at which it was preempted
  */
-public record TimeSlice(int thread, End end, Origin origin) {
-  /** The way in which a time slice has ended. */
-  public enum End {
-    /** The thread has blocked or finished. */
-    VOLUNTARY,
-
-    /** The thread was preempted in the node's logic, where it may use shared state. */
-    IN_LOGIC,
-
-    /** The thread was preempted while it read, decoded, logged or sent a message. */
-    IN_PLUMBING
-  }
-
+public record TimeSlice(int thread, int preemption, Origin origin) {
   /**
-   * Returns the preemptions of one step that may have caused a race: those during which another
-   * thread made progress, in the order in which they happened. Preemptions in the plumbing matter
-   * only if shared data has escaped into a message, so they count only if there are no others.
+   * Returns the preemptions of one step, in the order in which they happened.
+   *
+   * @param earlierCount the number of preemptions in the run before that step
    */
-  static List<Preemption> findPreemptions(long timeNanos, String node, List<TimeSlice> slices) {
-    List<TimeSlice> progress = withoutPlumbing(slices);
-    List<Preemption> inLogic = findPreemptions(timeNanos, node, progress, End.IN_LOGIC);
-    return inLogic.isEmpty()
-        ? findPreemptions(timeNanos, node, progress, End.IN_PLUMBING)
-        : inLogic;
-  }
-
-  private static List<Preemption> findPreemptions(
-      long timeNanos, String node, List<TimeSlice> progress, End end) {
-    Set<Preemption> preemptions = new LinkedHashSet<>();
-    for (int index = 0; index < progress.size(); index++) {
-      TimeSlice slice = progress.get(index);
-      if (slice.end != end) {
-        continue;
-      }
-      List<Long> causeIds =
-          progress.subList(index + 1, progress.size()).stream()
-              .takeWhile(other -> other.thread != slice.thread)
-              .map(other -> other.origin.causeId())
-              .toList();
-      if (!causeIds.isEmpty()) {
-        List<Long> knownIds = causeIds.stream().filter(id -> id != Origin.NO_CAUSE).toList();
-        preemptions.add(new Preemption(timeNanos, node, slice.origin, knownIds));
+  static List<Preemption> findPreemptions(
+      long timeNanos, String node, long earlierCount, List<TimeSlice> slices) {
+    List<Preemption> preemptions = new ArrayList<>();
+    for (int index = 0; index < slices.size(); index++) {
+      TimeSlice slice = slices.get(index);
+      if (slice.preemption > 0) {
+        List<Long> overtakerIds =
+            slices.subList(index + 1, slices.size()).stream()
+                .takeWhile(other -> other.thread != slice.thread)
+                .map(other -> other.origin.causeId())
+                .filter(id -> id != Origin.NO_CAUSE)
+                .toList();
+        long number = earlierCount + slice.preemption;
+        preemptions.add(new Preemption(number, timeNanos, node, slice.origin, overtakerIds));
       }
     }
-    return List.copyOf(preemptions);
-  }
-
-  /** Omits the slices that began and ended within the same call of the plumbing. */
-  private static List<TimeSlice> withoutPlumbing(List<TimeSlice> slices) {
-    Map<Integer, TimeSlice> latestByThread = new HashMap<>();
-    List<TimeSlice> progress = new ArrayList<>();
-    for (TimeSlice slice : slices) {
-      TimeSlice previous = latestByThread.put(slice.thread, slice);
-      if (slice.end != End.IN_PLUMBING || !slice.equals(previous)) {
-        progress.add(slice);
-      }
-    }
-    return progress;
+    return preemptions;
   }
 }

@@ -34,6 +34,7 @@ final class WasmCluster {
   private final Map<Integer, Integer> memoryMibByNode = new HashMap<>();
 
   private int totalMemoryMib;
+  private long preemptionCount;
 
   WasmCluster(EnginePool engines) {
     this.engines = engines;
@@ -47,6 +48,11 @@ final class WasmCluster {
     return throttle;
   }
 
+  /** Returns the number of preemptions in all steps so far. */
+  long preemptionCount() {
+    return preemptionCount;
+  }
+
   Step.Result step(Step.Request request) {
     try {
       if (engine == null) {
@@ -54,6 +60,7 @@ final class WasmCluster {
       }
       Step.Result result = engine.step(request);
       recordMemory(request.node(), result.memoryMib());
+      preemptionCount += result.preemptionCount();
       return result;
     } catch (IOException e) {
       throw WasmLimits.engineFailed(e);

@@ -112,12 +112,14 @@ final class WasmNode extends ProgramNode {
     if (isPaused()) {
       return;
     }
+    long earlierPreemptions = cluster.preemptionCount();
     Step.Request request =
         new Step.Request(
             index,
             startCount(),
             timing.drawPreemptionProbability(world.faults()),
             world.faults().isInterleaving(),
+            (int) Math.min(Integer.MAX_VALUE, world.faults().maxPreemptions() - earlierPreemptions),
             random.nextLong(),
             INITIAL_MONOTONIC_NANOS + nowNanos() - guest.startNanos,
             RUN_START_EPOCH_NANOS + nowNanos() + wallClockOffsetNanos,
@@ -135,10 +137,10 @@ final class WasmNode extends ProgramNode {
       world.trace().wokeIdle(nowNanos(), id());
     }
     announceOutput(result.stdout());
-    scheduler.scheduleEndOfStep(result, () -> endStep(request, result));
+    scheduler.scheduleEndOfStep(result, () -> endStep(request, result, earlierPreemptions));
   }
 
-  private void endStep(Step.Request request, Step.Result result) {
+  private void endStep(Step.Request request, Step.Result result, long earlierPreemptions) {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
@@ -147,7 +149,8 @@ final class WasmNode extends ProgramNode {
       WasmLimits.checkExit(id(), result, excerpt, language.limits());
     }
     if (world.recordsOrigins() && result.preemptionCount() > 0) {
-      TimeSlice.findPreemptions(nowNanos(), id(), guest.observations.timeSlices())
+      TimeSlice.findPreemptions(
+              nowNanos(), id(), earlierPreemptions, guest.observations.timeSlices())
           .forEach(world.trace()::preempted);
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);

@@ -49,6 +49,7 @@ public final class ActiveFaults {
   private boolean diskFull;
   private boolean preempting;
   private boolean interleaving;
+  private long maxPreemptions = Long.MAX_VALUE;
 
   /** The partitions by fault name. Each maps a receiver to the senders that cannot reach it. */
   private final Map<String, Map<String, Set<String>>> partitions = new LinkedHashMap<>();
@@ -103,6 +104,15 @@ public final class ActiveFaults {
 
   public void setInterleaving(boolean interleaving) {
     this.interleaving = interleaving;
+  }
+
+  /** Returns the number of preemptions after which no thread of the run is preempted any more. */
+  public long maxPreemptions() {
+    return maxPreemptions;
+  }
+
+  public void setMaxPreemptions(long maxPreemptions) {
+    this.maxPreemptions = maxPreemptions;
   }
 
   /** Makes the network lose the next message from {@code src} that would reach {@code dest}. */

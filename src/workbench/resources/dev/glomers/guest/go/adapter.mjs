@@ -29,6 +29,7 @@ const PREEMPTION_THRESHOLD = "glomers.preemption_threshold";
 const INTERLEAVING_THRESHOLD = "glomers.interleaving_threshold";
 const PREEMPTION_RANDOM = "glomers.preemption_random";
 const PREEMPTION_COUNT = "glomers.preemption_count";
+const PREEMPTION_LIMIT = "glomers.preemption_limit";
 
 /** The number of process IDs on Linux. */
 const MAX_PROCESS_ID = 1 << 22;
@@ -85,10 +86,11 @@ export function attach(guest, firstRequest) {
   const drawn = Number(BigInt.asUintN(32, firstRequest.randomSeed));
   swapGlobal(guest, PROCESS_ID, 2 + (drawn % MAX_PROCESS_ID));
   return {
-    onStepBegin({ preemptionProbability, interleaves, randomSeed, stdin }) {
+    onStepBegin({ preemptionProbability, interleaves, maxPreemptions, randomSeed, stdin }) {
       const threshold = Math.floor(preemptionProbability * 2 ** 32);
       swapGlobal(guest, PREEMPTION_THRESHOLD, interleaves ? 0 : threshold);
       swapGlobal(guest, INTERLEAVING_THRESHOLD, interleaves ? threshold : 0);
+      swapGlobal(guest, PREEMPTION_LIMIT, maxPreemptions);
       swapGlobal(guest, PREEMPTION_RANDOM, Number(BigInt.asIntN(32, randomSeed)));
       observer?.onStepBegin(stdin, threshold > 0);
     },

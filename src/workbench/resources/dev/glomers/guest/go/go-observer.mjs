@@ -28,6 +28,9 @@ const IS_OBSERVED = "glomers.is_observed";
 const STACK_POINTER = "glomers.stack_pointer";
 const RUNNING_GOROUTINE = "glomers.running_goroutine";
 
+/** The global variable in which GoPreemption.java counts the preemptions of a step. */
+const PREEMPTION_COUNT = "glomers.preemption_count";
+
 /** The descriptors with which the functions in GoObservation.Hook report their calls. */
 const Hook = {
   READY: -101,
@@ -148,7 +151,7 @@ class GoObserver {
   /** @type {Goroutine[]} */
   #unreportedGoroutines = [];
 
-  /** @type {{ thread: number, cause: number, stack?: number }[]} */
+  /** @type {{ thread: number, cause: number, stack?: number, preemption?: number }[]} */
   #unreportedSlices = [];
 
   /** Whether a fault preempts goroutines in this step. */
@@ -239,8 +242,9 @@ class GoObserver {
   #onYield(g) {
     const { stack, cause } = this.#describeSuspended(g, "runnable");
     if (!this.#stacks.functionsOf(stack).includes("runtime.Gosched")) {
+      const preemption = this.#global(PREEMPTION_COUNT);
       this.#unreportedSlices.pop();
-      this.#unreportedSlices.push({ thread: this.#idOf(g), cause, stack });
+      this.#unreportedSlices.push({ thread: this.#idOf(g), cause, stack, preemption });
     }
   }
 

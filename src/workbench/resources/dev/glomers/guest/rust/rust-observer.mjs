@@ -31,7 +31,7 @@ export class RustObserver {
 
   /**
    * @type {{ newStacks: number[][][], writers: number[], blocked?: number[],
-   *     slices: { thread: number, cause?: number, stack?: number }[],
+   *     slices: { thread: number, cause?: number, stack?: number, preemption?: number }[],
    *     end?: { stack: number, isMainThread: boolean } } | undefined}
    */
   #unreported;
@@ -89,6 +89,7 @@ export class RustObserver {
     const slice = this.#unreported?.slices.at(-1);
     if (slice !== undefined) {
       slice.stack = this.#numberOf(new Error());
+      slice.preemption = this.#guest.threads?.preemptionCount;
     }
   }
 

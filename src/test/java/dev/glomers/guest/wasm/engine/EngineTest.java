@@ -53,7 +53,7 @@ class EngineTest {
   }
 
   private static Step.Request request(String input) {
-    return new Step.Request(0, 1, 0, false, 1, 1, 1, Step.Mode.RUN, input.getBytes(UTF_8));
+    return new Step.Request(0, 1, 0, false, 0, 1, 1, 1, Step.Mode.RUN, input.getBytes(UTF_8));
   }
 
   @Test

@@ -48,7 +48,7 @@ class NodeJsTest {
   @Test
   void engineThatDoesNotStartIsQuoted() throws IOException {
     NodeJs nodeJs = new NodeJs(script("echo 'node: bad option: -x' >&2; exit 9"), 22, List.of());
-    Step.Request request = new Step.Request(0, 1, 0, false, 1, 1, 1, Step.Mode.RUN, new byte[0]);
+    Step.Request request = new Step.Request(0, 1, 0, false, 0, 1, 1, 1, Step.Mode.RUN, new byte[0]);
 
     try (Engine engine = new Engine(nodeJs, List.of(), List.of())) {
       assertThatThrownBy(() -> engine.step(request)).hasMessageContaining("node: bad option: -x");

@@ -46,7 +46,7 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * if threshold != 0 {
  *     random = random*MULTIPLIER + INCREMENT
- *     if random < threshold>>rarity && g != g.m.g0 {
+ *     if random < threshold>>rarity && count < limit && g != g.m.g0 {
  *         g.stackguard0 = stackPreempt
  *         count++
  *     }
@@ -54,8 +54,9 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * <p>Go's runtime still decides whether a switch is safe, so every resulting schedule is one that a
- * native program could have. The adapter sets {@code threshold} and {@code random} before each
- * step. The threshold is 0 without the fault, and the inserted code then touches nothing of Go's.
+ * native program could have. The adapter sets {@code threshold}, {@code random} and {@code limit}
+ * before each step. The threshold is 0 without the fault, and the inserted code then touches
+ * nothing of Go's.
  *
  * <p>The inserted code depends on the layout of the runtime's structures. {@link #findObstacle}
  * therefore confirms that the runtime's own code uses the same layout, whatever its version is.
@@ -123,8 +124,9 @@ final class GoPreemption {
     int threshold = module.addExportedGlobal("glomers.preemption_threshold");
     int random = module.addExportedGlobal("glomers.preemption_random");
     int count = module.addExportedGlobal("glomers.preemption_count");
+    int limit = module.addExportedGlobal("glomers.preemption_limit");
     ByteOutput type = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 1, I32);
-    int maybePreempt = module.addFunction(type, maybePreempt(random, count));
+    int maybePreempt = module.addFunction(type, maybePreempt(random, count, limit));
     for (WasmFunction function : module.functions()) {
       Optional<GoStackCheck> check = GoStackCheck.find(function);
       if (check.isEmpty()) {
@@ -154,7 +156,7 @@ final class GoPreemption {
    * below its parameter, and returns whether it did. Go has so few global variables that each index
    * fits into one byte.
    */
-  private static ByteOutput maybePreempt(int random, int count) {
+  private static ByteOutput maybePreempt(int random, int count, int limit) {
     return new ByteOutput()
         .unsigned(0) // No local variables
         .bytes(I32_CONST, 0) // The result of an early return
@@ -167,6 +169,8 @@ final class GoPreemption {
         // if random >= parameter { return false }
         .bytes(GLOBAL_GET, random, LOCAL_GET, 0)
         .bytes(I32_GE_U, BR_IF, 0)
+        // if count >= limit { return false }
+        .bytes(GLOBAL_GET, count, GLOBAL_GET, limit, I32_GE_U, BR_IF, 0)
         // if g == g.m.g0 { return false }, because the scheduler's own stack must not be preempted
         .bytes(GLOBAL_GET, G, I32_WRAP_I64, GLOBAL_GET, G, I32_WRAP_I64)
         .bytes(I32_LOAD, ALIGN_4, M_OFFSET_IN_G, I32_LOAD, ALIGN_4, G0_OFFSET_IN_M)

@@ -34,6 +34,7 @@ public final class Step {
    *     point where it can; 0 disables preemption
    * @param interleaves whether threads switch as the fault "interleaving" says, rather than as
    *     "preemption" says
+   * @param maxPreemptions after this many preemptions, the step goes on without any
    * @param randomSeed determines the preemptions, and all random numbers of a new guest
    * @param monotonicNanos the time on the guest's monotonic clock, which must be positive
    * @param wallClockNanos the time on the guest's wall clock, since 1970
@@ -45,13 +46,14 @@ public final class Step {
       int incarnation,
       double preemptionProbability,
       boolean interleaves,
+      int maxPreemptions,
       long randomSeed,
       long monotonicNanos,
       long wallClockNanos,
       Mode mode,
       byte[] stdin) {
     public static Request dumpThreads(int node, int incarnation) {
-      return new Request(node, incarnation, 0, false, 0, 0, 0, Mode.DUMP_THREADS, new byte[0]);
+      return new Request(node, incarnation, 0, false, 0, 0, 0, 0, Mode.DUMP_THREADS, new byte[0]);
     }
 
     /** Writes the request. A new number of the run makes the engine discard the node's files. */
@@ -62,6 +64,7 @@ public final class Step {
       out.writeInt(incarnation);
       out.writeDouble(preemptionProbability);
       out.writeBoolean(interleaves);
+      out.writeInt(maxPreemptions);
       out.writeLong(randomSeed);
       out.writeLong(monotonicNanos);
       out.writeLong(wallClockNanos);

@@ -77,6 +77,7 @@ export class Threads {
   #aliveCount = 0;
   #maxAliveCount = 0;
   #preemptionProbability = 0;
+  #maxPreemptions = 0;
   #randomState = 0;
 
   /** @type {Thread[]} */
@@ -141,11 +142,19 @@ export class Threads {
   }
 
   /** @param {StepRequest} request */
-  onStepBegin({ preemptionProbability, interleaves, randomSeed }) {
+  onStepBegin({ preemptionProbability, interleaves, maxPreemptions, randomSeed }) {
     this.#interleaves.value = Number(interleaves);
     this.preemptionCount = 0;
     this.#preemptionProbability = preemptionProbability;
+    this.#maxPreemptions = maxPreemptions;
     this.#randomState = preemptionProbability > 0 ? Number(BigInt.asIntN(32, randomSeed)) | 1 : 0;
+    this.#stopPreemptingAtLimit();
+  }
+
+  #stopPreemptingAtLimit() {
+    if (this.preemptionCount === this.#maxPreemptions) {
+      this.#preemptionProbability = 0;
+    }
   }
 
   /** Runs all threads until the main thread returns. An error in any thread ends all of them. */
@@ -261,6 +270,7 @@ export class Threads {
     }
     this.preemptionCount += Number(this.#preemptionProbability > 0);
     this.#guest.hooks.onThreadPreempted?.();
+    this.#stopPreemptingAtLimit();
     return this.yield();
   }
 

@@ -10,6 +10,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {number} incarnation
  * @property {number} preemptionProbability
  * @property {boolean} interleaves
+ * @property {number} maxPreemptions
  * @property {bigint} randomSeed
  * @property {bigint} monotonicNanos
  * @property {bigint} wallClockNanos
@@ -66,7 +67,7 @@ export const NO_TIMEOUT = -1n;
 
 const STDIN = 0;
 const STDOUT = 1;
-const REQUEST_HEADER_BYTES = 53;
+const REQUEST_HEADER_BYTES = 57;
 const RESULT_HEADER_BYTES = 28;
 const NO_BYTES = Buffer.alloc(0);
 
@@ -77,7 +78,7 @@ const NO_BYTES = Buffer.alloc(0);
  */
 export function readRequest() {
   const header = readExactly(REQUEST_HEADER_BYTES);
-  const stdin = header && readExactly(header.readInt32BE(49));
+  const stdin = header && readExactly(header.readInt32BE(53));
   if (header === undefined || stdin === undefined) {
     return undefined;
   }
@@ -87,10 +88,11 @@ export function readRequest() {
     incarnation: header.readInt32BE(8),
     preemptionProbability: header.readDoubleBE(12),
     interleaves: header[20] === 1,
-    randomSeed: header.readBigInt64BE(21),
-    monotonicNanos: header.readBigInt64BE(29),
-    wallClockNanos: header.readBigInt64BE(37),
-    mode: MODES[header.readInt32BE(45)],
+    maxPreemptions: header.readInt32BE(21),
+    randomSeed: header.readBigInt64BE(25),
+    monotonicNanos: header.readBigInt64BE(33),
+    wallClockNanos: header.readBigInt64BE(41),
+    mode: MODES[header.readInt32BE(49)],
     stdin,
   };
 }
