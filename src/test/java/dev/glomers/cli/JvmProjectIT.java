@@ -142,7 +142,7 @@ class JvmProjectIT {
   }
 
   @Test
-  void programThatExitsBeforeInitIsToldAboutArgumentsWhateverItPrints() throws Exception {
+  void programThatExitsWithTheStatusOfAUsageErrorIsToldAboutArguments() throws Exception {
     write("modes", "#!/bin/sh\necho 'choose a mode' >&2\nexit 64\n");
 
     assertThat(check("chmod +x modes", "--bin ./modes", 2)).contains("cannot start", "1.args=");

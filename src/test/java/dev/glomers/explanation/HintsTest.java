@@ -7,6 +7,8 @@ import dev.glomers.explanation.corpus.ScriptedBug;
 import dev.glomers.explanation.corpus.ScriptedBug.ClientRequest;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.history.Anomaly;
+import dev.glomers.history.Evidence;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
@@ -17,12 +19,19 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.world.Violation;
+import dev.glomers.workload.evidence.LineDefect;
 import dev.glomers.workload.evidence.ProtocolViolation;
+import dev.glomers.workload.evidence.ProtocolViolation.InitTimedOut;
+import dev.glomers.workload.evidence.ProtocolViolation.InvalidLine;
+import dev.glomers.workload.evidence.ProtocolViolation.TextAfterMessage;
 import dev.glomers.workload.evidence.SourceLine;
 import dev.glomers.workload.evidence.StderrExcerpt;
+import dev.glomers.workload.transaction.TransactionAnomalies;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -37,7 +46,7 @@ class HintsTest {
       delimiter = '|',
       textBlock =
           """
-          THROWS_IN_READ                  | An uncaught error
+          THROWS_IN_READ                  | If nothing catches this error
           WRONG_IN_REPLY_TO               | in_reply_to
           KEEPS_VALUES_IN_MEMORY          | A kill erases
           NEVER_GOSSIPS                   | share no memory
@@ -184,6 +193,25 @@ class HintsTest {
     assertThat(hint.contains("json tags")).isEqualTo(file.endsWith(".go"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void roundingIsBlamedOnlyForAnIdThatOneNodeHasRepeated(int nodeCount, boolean isBlamed) {
+    Map<String, Long> counts = new HashMap<>();
+    Bug bug =
+        new ScriptedBug(
+            "unique-ids",
+            nodeCount,
+            request -> {
+              long count = nodeCount == 1 ? 0 : counts.merge(request.nodeId(), 1L, Long::sum);
+              request.acknowledge(",'id':" + ((1L << 60) + count));
+            });
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test()).run(1, transcript);
+    addThread(transcript, ThreadDump.Activity.RUNS, "main.go");
+
+    assertThat(hintOf(run, transcript).contains("rounds")).isEqualTo(isBlamed);
+  }
+
   @Test
   void waitForALockDoesNotExplainAValueThatHasArrived() {
     Bug bug = named("DISCARDS_GOSSIP");
@@ -196,12 +224,157 @@ class HintsTest {
 
   @Test
   void crashGetsNoHintFromAnEarlierLineOfTheLog() {
-    assertThat(hintOfExit("key does not exist", "starting")).contains("outdated seq-kv");
-    assertThat(hintOfExit("giving up", "key does not exist")).isEmpty();
+    assertThat(hintOfStart(1, "starting", "assignment to entry in nil map")).contains("make");
+    assertThat(hintOfStart(1, "assignment to entry in nil map", "giving up")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/usr/bin/env: ‘ruby’: No such file or directory",
+        "/usr/bin/env: 'ruby': No such file or directory",
+        "env: ruby: No such file or directory",
+        "env: can't execute 'ruby': No such file or directory",
+        "/home/me/run.sh: 2: exec: ruby: not found",
+        "/home/me/run.sh: line 2: ruby: command not found",
+        "/home/me/run.sh:2: command not found: ruby"
+      })
+  void missingInterpreterIsNamed(String error) {
+    assertThat(hintOfStart(127, error)).startsWith("The command ruby is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          127 | /home/me/run.sh: 2: exec: /home/me/target/echo: not found
+          127 | bash: echo.sh: No such file or directory
+          127 | echo: error while loading shared libraries: libz.so: cannot open shared object file: No such file or directory
+          126 | /home/me/run.sh: 2: exec: /home/me/echo.js: Permission denied
+          1   | FileNotFoundError: [Errno 2] No such file or directory: '/home/you/echo.log'
+          1   | Error: Unable to access jarfile /home/me/target/echo.jar
+          1   | Please visit http://www.java.com for information on installing Java.
+          1   | /usr/bin/python3: No module named echo
+          1   | config: key: not found
+          1   | IndexError: list index out of range
+          1   | TypeError: Node() missing 1 required positional argument: 'id'
+          139 | ``
+          2   | panic: interface conversion: interface {} is int, not float64
+          1   | key does not exist
+          1   | context deadline exceeded
+          1   | No handler for {"body":{"type":"gossip_ok","in_reply_to":7}}
+          """)
+  void exitThatProvesNoPremiseGetsNoHint(int status, String error) {
+    assertThat(hintOfStart(status, error)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0   | usage: node echo
+          2   | '  -mode string'
+          64  | choose a mode
+          1   | run.sh: line 2: $1: unbound variable
+          1   | mode = sys.argv[1];IndexError: list index out of range
+          2   | panic: runtime error: index out of range [1] with length 1
+          """)
+  void programThatAsksForArgumentsIsToldHowToGetThem(int status, String lines) {
+    assertThat(hintOfStart(status, lines.split(";", -1))).startsWith("If the node needs arguments");
+  }
+
+  @Test
+  void nodeThatMissedAFileOfItsProjectIsToldAboutAbsolutePaths() {
+    StderrExcerpt stderr = new StderrExcerpt("exec: ./echo: not found", false, List.of());
+
+    assertThat(hintOfIdle(new ProtocolViolation.Exited("n0", 127, stderr, List.of(), true)))
+        .contains("absolute paths");
+  }
+
+  /** The usual first attempt at part 6b replicates its writes without versions, and diverges. */
+  @Test
+  void divergedHasAHintAboutTheOrderOfWrites() {
+    Bug bug = new ScriptedBug("echo", 1, request -> {});
+    Anomaly diverged = TransactionAnomalies.DIVERGED.toAnomaly(new Evidence.Text(""));
+    Run run = bug.simulation(bug.test()).run(1).without(anomaly -> true).with(diverged);
+
+    assertThat(hintOf(run, new Transcript())).contains("order", "writes");
   }
 
   @Test
   void onlyAnExitAtTheStartGetsTheHintAboutArguments() {
+    Bug bug = new ScriptedBug("echo", 1, request -> request.acknowledge(",'echo':'x'"));
+
+    assertThat(hintOfViolation(bug, exit(1, "Usage: 3 MB"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"read, until it is written", "cas, create_if_not_exists"})
+  void exitWithAnErrorOfAStoreGetsTheHintOfThatError(String type, String words) {
+    String fields = "'type':'" + type + "','key':1,'from':0,'to':1";
+    Bug bug = new ScriptedBug("echo", 1, request -> request.rpc("lin-kv", fields, error -> {}));
+
+    assertThat(hintOfViolation(bug, exit(1, "RPCError: key does not exist"))).contains(words);
+  }
+
+  @Test
+  void nodeThatHasServedATypeIsNotToldToWriteItsHandler() {
+    AtomicInteger count = new AtomicInteger();
+    Consumer<ClientRequest> refuses = request -> request.reply("'type':'error','code':10");
+    Consumer<ClientRequest> servesOnce =
+        request -> {
+          if (count.incrementAndGet() == 1) {
+            request.acknowledge(",'echo':" + request.field("echo"));
+          } else {
+            refuses.accept(request);
+          }
+        };
+
+    assertThat(new ScriptedBug("echo", 1, refuses).explain(1).hint()).startsWith("Write the");
+    assertThat(new ScriptedBug("echo", 1, servesOnce).explain(1).hint()).isEmpty();
+  }
+
+  @Test
+  void hintAboutStdoutTellsALogFromAMessage() {
+    LineDefect envelope = new LineDefect(LineDefect.Kind.BAD_ENVELOPE, "");
+    LineDefect noObject = new LineDefect(LineDefect.Kind.NOT_AN_OBJECT, "");
+
+    assertThat(hintOfIdle(new InvalidLine("n0", envelope, "{\"level\":1}"))).contains("logs");
+    assertThat(hintOfIdle(new InvalidLine("n0", envelope, "{\"Src\":1}"))).contains("lower case");
+    assertThat(hintOfIdle(new InvalidLine("n0", noObject, "[INFO] ready"))).contains("logs");
+    assertThat(hintOfIdle(new InvalidLine("n0", noObject, "[{\"src\":1}]"))).isEmpty();
+    assertThat(hintOfIdle(new InitTimedOut("n0", 10, "ready", false, List.of()))).contains("logs");
+    assertThat(hintOfIdle(new TextAfterMessage("n0", "{}"))).contains("lock");
+    assertThat(hintOfIdle(new TextAfterMessage("n0", "}"))).isEmpty();
+  }
+
+  @Test
+  void nodeThatThrewBeforeItsFirstReplyGetsNoAdviceAboutFlushing() {
+    Transcript transcript = new Transcript();
+    transcript.raised(0, "n0", "KeyError: 'nodeid'", List.of());
+
+    assertThat(hintOf(idleRunWith(new InitTimedOut("n0", 10, "", false, List.of())), transcript))
+        .isEmpty();
+  }
+
+  private static ProtocolViolation exit(int status, String... stderr) {
+    List<String> earlierLines = List.of(stderr).subList(0, stderr.length - 1);
+    StderrExcerpt excerpt = new StderrExcerpt(stderr[stderr.length - 1], false, earlierLines);
+    return new ProtocolViolation.Exited("n0", status, excerpt, List.of(), false);
+  }
+
+  private static String hintOfStart(int status, String... stderr) {
+    return hintOfIdle(exit(status, stderr));
+  }
+
+  private static String hintOfIdle(ProtocolViolation violation) {
+    return hintOf(idleRunWith(violation), new Transcript());
+  }
+
+  private static Run idleRunWith(ProtocolViolation violation) {
     Bug bug = new ScriptedBug("echo", 1, request -> {});
     OfficialTest idle =
         bug.test()
@@ -209,20 +382,13 @@ class HintsTest {
             .with(TestOption.FAULTS, List.of())
             .with(TestOption.OPERATIONS, List.of())
             .build();
-    StderrExcerpt stderr = new StderrExcerpt("  -mode string", false, List.of());
-    Violation exit = new Violation(new ProtocolViolation.Exited("n0", 2, stderr, List.of()));
-    Run run = bug.simulation(idle).run(1).with(exit.anomaly());
-
-    assertThat(hintOf(run, new Transcript())).contains("1.args=");
-    assertThat(hintOfExit("Usage: 3 MB", "starting")).isEmpty();
+    return bug.simulation(idle).run(1).with(new Violation(violation).anomaly());
   }
 
-  private static String hintOfExit(String lastLine, String earlierLine) {
-    Bug bug = named("NEVER_GOSSIPS");
-    Run run = bug.simulation(bug.test().but().timeLimit(1).build()).run(1);
-    StderrExcerpt stderr = new StderrExcerpt(lastLine, false, List.of(earlierLine));
-    Violation exit = new Violation(new ProtocolViolation.Exited("n0", 1, stderr, List.of()));
-    return hintOf(run.with(exit.anomaly()), new Transcript());
+  private static String hintOfViolation(Bug bug, ProtocolViolation violation) {
+    Transcript transcript = new Transcript();
+    Run run = bug.simulation(bug.test()).run(1, transcript);
+    return hintOf(run.with(new Violation(violation).anomaly()), transcript);
   }
 
   private static void addThread(Transcript transcript, ThreadDump.Activity activity, String file) {

@@ -7,132 +7,104 @@ import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.workload.Gravity;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * The hints that follow from facts. A fact is true, but it need not be the reason for the anomaly:
  * correct nodes also lose messages and receive retries. Each hint is about one mistake, and appears
- * only if that mistake can cause the anomaly's {@link Symptom}, and if the fact's messages show
- * what the hint presumes.
+ * only if that mistake can cause the anomaly, and if the fact's messages show what the hint
+ * presumes.
  */
 final class FactHints {
   private static final String RETRY =
       "A message can be lost at any time. Use a timeout, and retry until the receiver"
-          + " acknowledges.";
-
-  /** The ways in which an anomaly of any workload shows to the clients. */
-  private enum Symptom {
-    /** A call got an error, a late reply or no reply. */
-    FAILED_CALL,
-
-    /** Data is still missing after the nodes have had time to converge. */
-    LOSS,
-
-    /** A reply lacks a value that it had to have at once, so a later delivery would not help. */
-    OMISSION,
-
-    /** Two calls got the same result, which had to be unique. */
-    COLLISION,
-
-    /** The anomaly is of any other sort, such as a wrong number or a malformed reply. */
-    OTHER
-  }
+          + " acknowledges. Keep the pauses between retries short.";
 
   private final Focus focus;
-  private final Symptom symptom;
+
+  /** Whether data is still missing after the nodes have had time to converge. */
+  private final boolean isLoss;
+
+  /** Whether two calls got the same result, which had to be unique. */
+  private final boolean isCollision;
+
+  /** Whether the anomaly is a loss, or a reply that lacks a value that it had to have at once. */
+  private final boolean lacksValue;
+
+  /** Whether the anomaly is only that a call got an error, a late reply or no reply. */
+  private final boolean isFailedCall;
 
   FactHints(Focus focus, ValuePath path) {
     this.focus = focus;
-    symptom = symptomOf(focus, path);
+    isLoss = focus.gravity() == Gravity.MISSING_DATA;
+    isCollision = !focus.collidingCalls().isEmpty();
+    boolean namesValue = focus.evidence().subjectValue().isPresent() && path.target().isPresent();
+    lacksValue = isLoss || (namesValue && !isCollision);
+    boolean hasFailed = focus.failingCall().filter(Call::hasFailed).isPresent();
+    isFailedCall = (hasFailed || focus.isReplyMissing()) && !lacksValue && !isCollision;
   }
 
-  private static Symptom symptomOf(Focus focus, ValuePath path) {
-    if (focus.gravity() == Gravity.MISSING_DATA) {
-      return Symptom.LOSS;
-    }
-    if (!focus.collidingCalls().isEmpty()) {
-      return Symptom.COLLISION;
-    }
-    if (focus.evidence().subjectValue().isPresent() && path.target().isPresent()) {
-      return Symptom.OMISSION;
-    }
-    if (focus.isReplyMissing() || focus.failingCall().filter(Call::hasFailed).isPresent()) {
-      return Symptom.FAILED_CALL;
-    }
-    return Symptom.OTHER;
-  }
-
-  /** Returns the hint of the first fact that bears on the anomaly. */
-  Optional<String> choose(List<Fact> facts) {
-    return facts.stream().flatMap(fact -> hintFor(fact).stream()).findFirst();
-  }
-
-  private Optional<String> hintFor(Fact fact) {
+  /** Returns the hint of a fact, or an empty text if the fact does not bear on the anomaly. */
+  String hintFor(Fact fact) {
     return switch (fact.kind()) {
       case LOGGED_ERROR ->
           when(
-              shows(Symptom.FAILED_CALL, Symptom.LOSS),
-              "An uncaught error ends the handler or the loop in which it occurs, so fix it first.");
+              isFailedCall || isLoss,
+              "If nothing catches this error, it ends its handler or loop, so fix it first.");
       case MISADDRESSED_REPLY ->
           when(
               focus.isReplyMissing(),
               "A reply goes to the request's src, and has the request's msg_id as its in_reply_to.");
       case HUGE_NUMBER ->
           when(
-              shows(Symptom.COLLISION) && focus.run().hasGoSource(),
+              // Two nodes that read the same time from their clocks collide without any rounding.
+              focus.collidingCalls().stream().map(Call::node).distinct().count() == 1
+                  && focus.run().hasGoSource(),
               "The Reply of Maelstrom's Go library rounds such numbers. Send a string.");
       case FLOOD ->
           when(
-              shows(Symptom.FAILED_CALL, Symptom.LOSS) || !focus.gravity().isAboutData(),
-              "Look for a message that is forwarded or retried without end.");
-      case KILLED ->
-          Optional.of("A kill erases a node's memory. Store data durably before you reply.");
+              isFailedCall || isLoss || !focus.gravity().isAboutData(),
+              "Look for a message that is forwarded or retried without end, or sent too often.");
+      case KILLED -> "A kill erases a node's memory. Store data durably before you reply.";
       case RECEIVER_KILLED ->
-          Optional.of(
-              "A killed node loses its memory, and misses messages. After its restart, it must"
-                  + " catch up from its peers.");
+          "A killed node loses its memory, and misses messages. After its restart, it must"
+              + " catch up from its peers.";
       case NO_COMMUNICATION ->
-          shows(Symptom.COLLISION)
-              ? Optional.of(
-                  "Each node chose this value alone. The nodes must either coordinate, or choose"
-                      + " from sets of values that cannot overlap.")
+          isCollision
+              ? "Each node chose this value alone. The nodes must either coordinate, or choose"
+                  + " from sets of values that cannot overlap."
               : when(
-                  shows(Symptom.LOSS, Symptom.OMISSION),
+                  lacksValue,
                   "Nodes share no memory, so they must pass data to each other or through a store.");
       case REFUSED_REPEATEDLY ->
           when(
               isCasConflict(cited(fact)),
               "A retry needs a fresh read, and can still starve if many handlers compete for one"
                   + " key.");
-
       case OVERWRITE ->
-          Optional.of(
-              "A plain write replaces whatever was stored in the meantime. Use cas, and start again"
-                  + " when it fails.");
-      case STALE_REPLY -> Optional.of(forStaleReply(cited(fact).src()));
+          "A plain write replaces whatever was stored in the meantime. Use cas, and start again"
+              + " when it fails.";
+      case STALE_REPLY -> forStaleReply(cited(fact).src());
       case ERROR_PASSED_ON -> forErrorPassedOn(cited(fact));
       case BACKLOG ->
           when(
-              shows(Symptom.LOSS),
+              isLoss,
               "The nodes must catch up before the final reads. Send a peer all that it lacks at"
                   + " once, and keep the pauses between retries short: at most about 5 s, and"
                   + " less if a value needs several hops.");
-      case VALUE_DROPPED -> when(shows(Symptom.LOSS), RETRY);
+      case VALUE_DROPPED -> when(isLoss, RETRY);
       case DROPPED_FOR_GOOD ->
-          shows(Symptom.FAILED_CALL)
-              ? Optional.of(
-                  "A message can be lost at any time. Use a timeout, and retry. If the client does not"
-                      + " need the answer, reply first, and retry in the background.")
-              : when(shows(Symptom.LOSS), RETRY);
+          isFailedCall
+              ? "A message can be lost at any time. Use a timeout, and retry. If the client does not"
+                  + " need the answer, reply first, and retry in the background."
+              : when(isLoss, RETRY);
       case VALUE_NOT_SENT ->
-          when(shows(Symptom.LOSS), "Look at how the nodes decide what to send, and to whom.");
+          when(isLoss, "Look at how the nodes decide what to send, and to whom.");
       case VALUE_RECEIVED ->
           when(
-              shows(Symptom.LOSS, Symptom.OMISSION),
+              lacksValue,
               "Look at what the node does with the value after it arrives, and at how it builds the"
                   + " reply.");
-      case THROWN_EXCEPTION, UNANSWERED, VALUE_LATE, TRAFFIC -> Optional.empty();
+      case THROWN_EXCEPTION, UNANSWERED, VALUE_LATE, TRAFFIC -> "";
     };
   }
 
@@ -142,24 +114,23 @@ final class FactHints {
         : store + " may answer from the past. Use lin-kv for a read that must be recent.";
   }
 
-  private static Optional<String> forErrorPassedOn(RecordedMessage error) {
-    if (error.access().isPresent() && error.isError(ErrorCode.KEY_DOES_NOT_EXIST)) {
-      return Optional.of(
-          error.access().get().newest() == null
-              ? "A key does not exist until it is written. Treat that error as an empty value."
-              : "The key exists, but this store may answer from a time before it was written."
-                  + " Handle error 20 like any other stale read.");
+  /** Returns the hint for an error reply that a node has passed on, or has exited with. */
+  static String forErrorPassedOn(RecordedMessage error) {
+    if (error.access().isEmpty() || !error.isError(ErrorCode.KEY_DOES_NOT_EXIST)) {
+      return when(
+          isCasConflict(error),
+          "A refused cas is normal. Read again and retry instead of failing.");
+    } else if (error.access().get().type().equals("cas")) {
+      return "A cas fails on a missing key, unless it has create_if_not_exists.";
     }
-    return when(
-        isCasConflict(error), "A refused cas is normal. Read again and retry instead of failing.");
+    return error.access().get().newest() == null
+        ? "A key does not exist until it is written. Treat that error as an empty value."
+        : "The key exists, but this store may answer from a time before it was written."
+            + " Handle error 20 like any other stale read.";
   }
 
-  private static Optional<String> when(boolean applies, String hint) {
-    return applies ? Optional.of(hint) : Optional.empty();
-  }
-
-  private boolean shows(Symptom... symptoms) {
-    return List.of(symptoms).contains(symptom);
+  private static String when(boolean applies, String hint) {
+    return applies ? hint : "";
   }
 
   /** Returns the first message that a fact speaks of. */

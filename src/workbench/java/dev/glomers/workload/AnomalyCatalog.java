@@ -36,7 +36,7 @@ public final class AnomalyCatalog {
 
   /**
    * Begins the declaration of a kind. A stored anomaly has only the name of its kind, so if another
-   * catalog has the same name, both must give it the same gravity, certainty and hint.
+   * catalog has the same name, both must give it the same gravity and certainty.
    */
   public AnomalyKind.Builder kind(String name, Gravity gravity, Certainty certainty) {
     return new AnomalyKind.Builder(name, gravity, certainty, this::add);

@@ -25,7 +25,6 @@ public final class AnomalyKind {
   private final Predicate<Anomaly> needsManyOperations;
   private final boolean checkedByMaelstrom;
   private final String maelstromNote;
-  private final String hint;
   private final BiPredicate<Anomaly, OfficialTest> certaintyCondition;
   private final boolean excusedBySeqKv;
 
@@ -39,7 +38,6 @@ public final class AnomalyKind {
     needsManyOperations = builder.needsManyOperations;
     checkedByMaelstrom = builder.checkedByMaelstrom;
     maelstromNote = builder.maelstromNote;
-    hint = builder.hint;
     certaintyCondition = builder.certaintyCondition;
     excusedBySeqKv = builder.excusedBySeqKv;
   }
@@ -86,11 +84,6 @@ public final class AnomalyKind {
     return maelstromNote;
   }
 
-  /** Returns the advice that often helps with this kind, if there is any. */
-  public Optional<String> hint() {
-    return hint.isEmpty() ? Optional.empty() : Optional.of(hint);
-  }
-
   /** Returns whether an anomaly of this kind makes every continuation of its run invalid. */
   public boolean isCertain(Anomaly anomaly, OfficialTest test) {
     return certainty == Certainty.AT_ONCE && certaintyCondition.test(anomaly, test);
@@ -133,7 +126,6 @@ public final class AnomalyKind {
     private Predicate<Anomaly> needsManyOperations = anomaly -> false;
     private boolean checkedByMaelstrom;
     private String maelstromNote = "";
-    private String hint = "";
     private BiPredicate<Anomaly, OfficialTest> certaintyCondition = (anomaly, test) -> true;
     private boolean excusedBySeqKv;
 
@@ -190,12 +182,6 @@ public final class AnomalyKind {
     public Builder checkedByMaelstrom(String note) {
       maelstromNote = note;
       return checkedByMaelstrom();
-    }
-
-    /** Gives the advice with which an explanation ends if the run suggests no better hint. */
-    public Builder hint(String advice) {
-      hint = advice;
-      return this;
     }
 
     /** Restricts {@link Certainty#AT_ONCE} to the anomalies that meet a condition. */

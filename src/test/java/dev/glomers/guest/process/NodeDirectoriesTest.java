@@ -3,11 +3,14 @@ package dev.glomers.guest.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.support.cleanup.CleanupScope;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeDirectoriesTest {
   private final ProcessBuilder node = new ProcessBuilder("node");
@@ -44,6 +47,32 @@ class NodeDirectoriesTest {
     Files.createFile(directory.resolve("n10@txn@gossip.journal"));
     assertThat(NodeDirectories.hasTemporaryJournal(node, "n10")).isTrue();
     assertThat(NodeDirectories.hasTemporaryJournal(node, "n1")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          true  | /home/me/run.sh: 2: exec: ./echo.py: not found
+          true  | /home/me/run.sh: line 2: /start/echo.py: No such file or directory
+          true  | /home/me/run.sh:2: no such file or directory: ./echo.py
+          true  | python3: can't open file '/private/start/echo.py': [Errno 2] No such file or directory
+          true  | Error: Cannot find module '/start/echo.py'
+          true  | Error: Unable to access jarfile echo.py
+          false | Error: Unable to access jarfile target/unbuilt.jar
+          false | Error: Cannot find module '/home/start/echo.py'
+          false | echo.py: open /home/you/echo.log: no such file or directory
+          false | panicked at echo.py:3:5: No such file or directory
+          false | SyntaxError in echo.py
+          """)
+  void onlyARelativePathOfTheProjectIsMissedInTheWorkingDirectory(
+      boolean isMissed, String error, @TempDir Path project) throws IOException {
+    Files.createFile(project.resolve("echo.py"));
+    node.command(project.resolve("run.sh").toString()).directory(new File("/start"));
+
+    assertThat(NodeDirectories.missedProjectFile(node, error)).isEqualTo(isMissed);
   }
 
   @Test

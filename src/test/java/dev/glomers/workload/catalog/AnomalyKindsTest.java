@@ -82,14 +82,7 @@ class AnomalyKindsTest {
     assertThat(kind.meaning()).isNotBlank();
     assertThat(kind.gravity()).isEqualTo(first.gravity());
     assertThat(kind.certainty()).isEqualTo(first.certainty());
-    assertThat(kind.hint()).isEqualTo(first.hint());
     assertThat(kind.isExcusedBySeqKv()).isEqualTo(first.isExcusedBySeqKv());
-  }
-
-  /** The usual first attempt at part 6b replicates its writes without versions, and diverges. */
-  @Test
-  void divergedHasAHintAboutTheOrderOfWrites() {
-    assertThat(AnomalyKinds.named("diverged").hint().orElseThrow()).contains("order", "writes");
   }
 
   @Test

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Says where the nodes of one cluster keep their files. */
 public enum NodeDirectories {
@@ -22,6 +24,9 @@ public enum NodeDirectories {
   PRIVATE;
 
   private static final String DATA_VARIABLE = "GLOMERS_DATA_DIR";
+
+  private static final Pattern MISSING_FILE =
+      Pattern.compile("(?i)no such file|not found|can't cd|cannot find module|access jarfile");
 
   /** Creates the directories in a scope, and makes the command of a node use them. */
   public void applyTo(ProcessBuilder node, CleanupScope scope) throws IOException {
@@ -49,6 +54,25 @@ public enum NodeDirectories {
     String[] journals =
         directory.list((unused, name) -> name.startsWith(node + "@") && name.endsWith(".journal"));
     return journals != null && journals.length > 0;
+  }
+
+  /**
+   * Returns whether an error says that its last path is missing from the node's working directory,
+   * although that path exists in our own working directory or beside the node's program.
+   */
+  static boolean missedProjectFile(ProcessBuilder node, String error) {
+    // Python, Node.js and bash make a relative path absolute. On a Mac, it then begins with
+    // /private.
+    String start = "(?<!\\w)(/private)?" + Pattern.quote(node.directory().getPath()) + "/";
+    String withoutSourceLines = error.replaceAll("\\S+:\\d+", "");
+    File program = new File(node.command().get(0)).getParentFile();
+    return MISSING_FILE.matcher(error).find()
+        && Stream.of(withoutSourceLines.replaceAll(start, " ./").split("[\\s'\":,]+", -1))
+            .filter(word -> word.matches(".*[./]\\w.*"))
+            .reduce((earlier, later) -> later)
+            .filter(path -> !path.startsWith("/") && !new File(node.directory(), path).exists())
+            .filter(path -> new File(path).exists() || new File(program, path).exists())
+            .isPresent();
   }
 
   private static Path createNumberedDirectory(Path parent) throws IOException {

@@ -10,6 +10,7 @@ import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.world.World;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.workload.evidence.ProtocolViolation;
+import dev.glomers.workload.evidence.StderrExcerpt;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -183,9 +184,11 @@ final class ProcessNode extends ProgramNode {
     StderrBuffer stderr = incarnation.stderr().buffer();
     Optional<Integer> status = incarnation.process().exitStatus();
     if (status.isPresent()) {
+      StderrExcerpt error = stderr.explainExit();
+      boolean missedFile = NodeDirectories.missedProjectFile(program.command(), error.headline());
       abortRun(
           new ProtocolViolation.Exited(
-              id(), status.get(), stderr.explainExit(), stderr.linesOfPanic()));
+              id(), status.get(), error, stderr.linesOfPanic(), missedFile));
     } else {
       silence(new ProtocolViolation.ClosedStdout(id(), stderr.lastLines()));
     }

@@ -204,7 +204,9 @@ final class WasmNode extends ProgramNode {
   private void reportExit(int status) {
     List<SourceLine> ofPanic = guest.stderrBuffer.linesOfPanic();
     List<SourceLine> lines = ofPanic.isEmpty() ? guest.observations.linesOfExit() : ofPanic;
-    abortRun(new ProtocolViolation.Exited(id(), status, guest.stderrBuffer.explainExit(), lines));
+    abortRun(
+        new ProtocolViolation.Exited(
+            id(), status, guest.stderrBuffer.explainExit(), lines, /* missedProjectFile= */ false));
   }
 
   @Override

@@ -18,7 +18,6 @@ import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
-import dev.glomers.workload.SharedHints;
 import dev.glomers.workload.counter.CounterWorkload.Add;
 import dev.glomers.workload.counter.CounterWorkload.Read;
 import dev.glomers.workload.counter.CounterWorkload.ReadOk;
@@ -70,7 +69,6 @@ public final class CounterChecker implements Checker {
           .kind("diverged", MISSING_DATA, AFTER_RECOVERY)
           .meaning("Two final reads returned different values, even if each value is possible.")
           .basis(FINAL_READS_ARE_EXACT)
-          .hint(SharedHints.DIVERGED)
           .declare();
 
   private static final AnomalyKind NEVER_ADDED =

@@ -72,7 +72,6 @@ public final class CommonAnomalies {
           .kind("closed-stdout", BROKEN_PROTOCOL, AT_ONCE)
           .meaning("A node's process closed its stdout and kept running.")
           .basis(ONLY_MESSAGES)
-          .hint("Keep stdout open as long as the node runs.")
           .declare();
 
   static final AnomalyKind DEAF =
@@ -83,7 +82,6 @@ public final class CommonAnomalies {
                   + " the workbench's heap.")
           .basis(ONLY_MESSAGES)
           .checkedByMaelstrom()
-          .hint("Keep reading stdin while handlers wait.")
           .declare();
 
   static final AnomalyKind IGNORED_TEXT =
@@ -93,7 +91,6 @@ public final class CommonAnomalies {
               "A node wrote more text after a message, on the same line. Only the first"
                   + " message is delivered.")
           .basis(ONLY_MESSAGES)
-          .hint("Write a message and its newline in one step, under a lock.")
           .declare();
 
   static final AnomalyKind NOT_A_MESSAGE =
@@ -128,9 +125,6 @@ public final class CommonAnomalies {
                   Source.maelstromCode("client.clj").byInference(),
                   "Send nothing to a client that no longer exists. A client may leave once"
                       + " it has its reply, or has waited for 5 s."))
-          .hint(
-              "If the client does not need what the handler waits for, reply first, and retry in"
-                  + " the background. Otherwise give up before the client's timeout.")
           .declare();
 
   public static final AnomalyKind AVAILABILITY =
@@ -209,8 +203,6 @@ public final class CommonAnomalies {
                   Source.maelstromCode("net.clj").byInference(),
                   "Do not pass messages on or start timers without end, because such work grows until requests time out. Maelstrom may pass such a node if its test ends before that."))
           .checkedByMaelstrom("through the timeouts, but it may pass traffic that grows slowly")
-          .hint(
-              "Pass a value or a request on only if this node has not done so before, and start a repeating timer only once.")
           .declare();
 
   public static final AnomalyKind BUSY_LOOP =
@@ -234,7 +226,6 @@ public final class CommonAnomalies {
                   Source.WORKLOADS,
                   "Keep the invariants that the node states about itself.",
                   "A workload judges only the replies to its clients."))
-          .hint("Look at how the event that is named above changes the node's state.")
           .declare();
 
   public static final AnomalyKind BLOCKED =

@@ -39,8 +39,15 @@ public sealed interface ProtocolViolation extends Evidence {
    * The node's process exited although nobody had killed it.
    *
    * @param sourceLines the lines of the node's own code that panicked or exited, if they are known
+   * @param missedProjectFile whether the process looked in its working directory for a file that is
+   *     in the user's project
    */
-  record Exited(String node, int exitStatus, StderrExcerpt stderr, List<SourceLine> sourceLines)
+  record Exited(
+      String node,
+      int exitStatus,
+      StderrExcerpt stderr,
+      List<SourceLine> sourceLines,
+      boolean missedProjectFile)
       implements ProtocolViolation {
     @Override
     public AnomalyKind kind() {
@@ -238,7 +245,7 @@ public sealed interface ProtocolViolation extends Evidence {
 
     @Override
     public String summary() {
-      return "%s wrote more than one message on a line; Maelstrom reads the first and ignores this: %s"
+      return "%s wrote more text after a message, on the same line; Maelstrom ignores this: %s"
           .formatted(node, ignoredText);
     }
   }

@@ -13,7 +13,6 @@ import dev.glomers.history.Source;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.AnomalyKind;
-import dev.glomers.workload.SharedHints;
 import java.util.function.Predicate;
 
 /**
@@ -211,7 +210,6 @@ public final class TransactionAnomalies {
                   Source.statement("6b"),
                   "All nodes should end with the same value for each key.",
                   "The statement asks for replication, but not for convergence."))
-          .hint(SharedHints.DIVERGED)
           .declare();
 
   public static final AnomalyKind LOST_WRITE =
