@@ -36,6 +36,7 @@ class MaelstromCommandIT {
       test=store/test/$(grep -c '' calls)
       mkdir -p "$test"
       cp results.edn "$test"
+      [ ! -f messages.svg ] || cp messages.svg "$test"
       echo "INFO [jepsen results] jepsen.store: Wrote $PWD/$test/results.edn"
       mkdir -p store/other/1
       echo '{:valid? :unknown}' > store/other/1/results.edn
@@ -125,6 +126,37 @@ class MaelstromCommandIT {
 
   @Test
   @Tag("long")
+  void runWhoseNodesUseOnlyAStoreIsValidAtOnce() throws Exception {
+    prepareValidResults(0.5, 10, 10);
+    Files.writeString(directory.resolve("log"), PARTITION);
+    Files.writeString(directory.resolve("messages.svg"), "<title >n0 → seq-kv {}</title>");
+    Result result = glomers("maelstrom", "4");
+    assertThat(calls()).hasSize(1);
+    assertThat(result.out()).contains(" valid").doesNotContain("no effect");
+  }
+
+  @Test
+  @Tag("long")
+  void restartThatMissedInitIsReported() throws Exception {
+    prepareValidResults(0.98, 10, 10);
+    Files.writeString(directory.resolve("log"), "Expected node n1 to respond to an init message\n");
+    assertThat(glomers("maelstrom", "2").err()).contains("after a restart, n1", "store/test/1");
+  }
+
+  @Test
+  @Tag("long")
+  void missingResultsFileStillGivesMaelstromsVerdict() throws Exception {
+    Files.writeString(
+        directory.resolve("maelstrom"),
+        "#!/bin/sh\necho jepsen.store Wrote /elsewhere/store/echo/1/results.edn\nexit 1\n");
+    Result result = glomers("maelstrom", "1");
+    assertThat(result.out()).contains("invalid");
+    assertThat(result.err()).contains("cannot read results.edn");
+    assertThat(result.status()).isEqualTo(1);
+  }
+
+  @Test
+  @Tag("long")
   void runWhosePartitionsDropMessagesIsNotRepeated() throws Exception {
     prepareValidResults(0.98, 10, 4);
     Files.writeString(directory.resolve("log"), PARTITION);
@@ -159,7 +191,7 @@ class MaelstromCommandIT {
         directory.resolve("results.edn"), "{:workload {:valid? false :lost (3)} :valid? false}");
     Result result = glomers("maelstrom", "1");
     assertThat(result.out()).contains("invalid");
-    assertThat(result.err()).contains("workload (lost [3])", "store/test/1");
+    assertThat(result.err()).contains("workload failed: lost [3]", "store/test/1");
     assertThat(result.status()).isEqualTo(1);
   }
 
@@ -168,7 +200,7 @@ class MaelstromCommandIT {
   void runWithoutResultsPrintsTheEndOfMaelstromsOutput() throws Exception {
     Result result = glomers("maelstrom", "1");
     assertThat(result.out()).contains("no result");
-    assertThat(result.err()).contains("last line of the output").doesNotContain("JDK");
+    assertThat(result.err()).contains("last line of the output").doesNotContain("JVMs");
     assertThat(result.status()).isEqualTo(2);
   }
 
@@ -180,10 +212,10 @@ class MaelstromCommandIT {
 
     String ofOurNodes = glomers("maelstrom", "1").err();
     assertThat(ofOurNodes).contains(cause);
-    assertThat(ofOurNodes.contains("JDK 25")).isEqualTo(!Shell.isNative());
+    assertThat(ofOurNodes.contains("JVMs can miss")).isEqualTo(!Shell.isNative());
     assertThat(glomers("maelstrom", "1", "--", "--bin", "mine").err())
         .contains(cause)
-        .doesNotContain("JDK 25");
+        .doesNotContain("JVMs can miss");
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.glomers.session.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
@@ -33,6 +32,8 @@ class MaelstromLogTest {
       "Assert failed: Invalid dest for message {:id 1, :src \"n0\", :dest \"c7\"}";
   private static final String TIMEOUT = "clojure.lang.ExceptionInfo: Client read timeout";
 
+  private static final String SILENCE = "Maelstrom stopped reading n0. It logged: ";
+
   private final MaelstromLog log = new MaelstromLog();
 
   @Test
@@ -41,7 +42,7 @@ class MaelstromLogTest {
 
     assertThat(log.runDirectory()).contains(Path.of("store/echo/20260314T091502.318+0100"));
     assertThat(faults()).isEqualTo("partition 1: cut links 1");
-    assertThat(log.phase()).isEqualTo(Phase.ANALYZING);
+    assertThat(log.position(20).text()).isEqualTo("analyzing");
   }
 
   @Test
@@ -51,7 +52,7 @@ class MaelstromLogTest {
 
     assertThat(log.runDirectory()).isEmpty();
     assertThat(faults()).isEmpty();
-    assertThat(log.phase()).isEqualTo(Phase.RUNNING);
+    assertThat(log.position(20).text()).isEqualTo("running");
   }
 
   @Test
@@ -109,13 +110,13 @@ class MaelstromLogTest {
 
   @ParameterizedTest
   @ValueSource(strings = {WARNING, "WARN\t[n0 stdout] maelstrom.process: Error!"})
-  void onlyTheFirstWarningOf25NodesPrecedesTheReport(String warning) {
+  void onlyTheFirstWarningIsQuoted(String warning) {
     for (int node = 0; node < 25; node++) {
       add(warning, BAD_JSON, "INFO starting n" + node, FRAME, "Caused by: a parser", FRAME);
     }
     add(CRASH, TIMEOUT, FRAME);
 
-    assertThat(log.lastLines()).containsExactly(warning, BAD_JSON, "INFO starting n0", TIMEOUT);
+    assertThat(log.describeSilencedNodes()).contains(SILENCE + BAD_JSON + " INFO starting n0");
   }
 
   @Test
@@ -123,7 +124,7 @@ class MaelstromLogTest {
     WHOLE_TEST.lines().limit(2).forEach(log::add);
     add(WARNING, BAD_JSON, FRAME, CRASH, TIMEOUT);
 
-    assertThat(log.lastLines()).containsExactly(WARNING, BAD_JSON, TIMEOUT);
+    assertThat(log.describeSilencedNodes()).contains(SILENCE + BAD_JSON);
   }
 
   @Test
@@ -132,7 +133,7 @@ class MaelstromLogTest {
     add(WARNING, error.formatted("c0"), "(get queues (:dest m))", FRAME);
     add(WARNING, error.formatted(""), FRAME, CRASH, TIMEOUT);
 
-    assertThat(log.lastLines()).containsExactly(WARNING, error.formatted(""), TIMEOUT);
+    assertThat(log.describeSilencedNodes()).contains(SILENCE + error.formatted(""));
   }
 
   @ParameterizedTest
@@ -140,7 +141,7 @@ class MaelstromLogTest {
   void lineThatTheTeardownCutsIsNotBlamed(String earlierOutput) {
     add(earlierOutput, TEARDOWN, WARNING, BAD_JSON, FRAME, CRASH, TIMEOUT);
 
-    assertThat(log.lastLines()).containsExactly(TIMEOUT);
+    assertThat(log.describeSilencedNodes()).isEmpty();
   }
 
   @Test
@@ -149,25 +150,22 @@ class MaelstromLogTest {
     add("INFO jepsen.core Running test:", "INFO jepsen.db Tearing down DB");
     add(WARNING, BAD_JSON, FRAME, TEARDOWN, CRASH, TIMEOUT);
 
-    assertThat(log.lastLines()).containsExactly(WARNING, BAD_JSON, TIMEOUT);
+    assertThat(log.describeSilencedNodes()).contains(SILENCE + BAD_JSON);
   }
 
   @Test
   void warningOfAnEarlierTestIsNotBlamed() {
     add(WARNING, BAD_JSON, FRAME, WHOLE_TEST, CRASH, TIMEOUT);
 
-    assertThat(log.lastLines()).containsExactly(TIMEOUT);
+    assertThat(log.describeSilencedNodes()).isEmpty();
   }
 
   @Test
   void nodesThatWroteToClosedClientsAreNamedTogether() {
     add(WARNING, LATE_REPLY, FRAME, WARNING.replace("n0", "n2"), LATE_REPLY, FRAME);
-    add("WARN\t[n1 stdout] maelstrom.process: Error!", BAD_JSON);
 
     assertThat(log.describeSilencedNodes())
-        .containsExactly(
-            "Maelstrom stopped reading n1 after a line that it could not deliver",
-            "Maelstrom stopped reading n0, n2 after a message to a client that had closed");
+        .contains("Maelstrom stopped reading n0, n2 after a message to a client that had closed");
   }
 
   @Test
@@ -176,7 +174,7 @@ class MaelstromLogTest {
     assertThat(log.describeSilencedNodes()).isEmpty();
 
     add(TEARDOWN.replace("Tearing down", "Setting up"), WARNING, LATE_REPLY);
-    assertThat(log.describeSilencedNodes()).hasSize(1);
+    assertThat(log.describeSilencedNodes()).isPresent();
   }
 
   @ParameterizedTest
@@ -193,11 +191,20 @@ class MaelstromLogTest {
     add("INFO [jepsen worker 3] jepsen.util: 3\t:invoke\t:read\tnil", WARNING, LATE_REPLY);
     add("INFO [jepsen worker] jepsen.util: " + nextEvent, "INFO jepsen.core Run complete, writing");
 
-    assertThat(log.describeSilencedNodes()).hasSize(warningCount);
+    assertThat(log.describeSilencedNodes().stream()).hasSize(warningCount);
+  }
+
+  @Test
+  void missedInitIsRecordedUnlessTheNodeHasCrashed() {
+    add("ExceptionInfo: Expected node n1 to respond to an init message, but");
+    assertThat(log.nodesThatMissedInit()).containsExactly("n1");
+
+    add(CRASH, "clojure.lang.ExceptionInfo: Node n1 crashed with exit status 1.");
+    assertThat(log.nodesThatMissedInit()).isEmpty();
   }
 
   private String faults() {
-    return log.faultEffects(new MaelstromResults(Path.of("store"), Map.of())).describe();
+    return log.faultEffects(new MaelstromResults(Path.of("store"), Map.of(), 0)).describe();
   }
 
   private void add(String... texts) {

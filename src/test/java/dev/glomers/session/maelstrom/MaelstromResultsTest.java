@@ -3,6 +3,7 @@ package dev.glomers.session.maelstrom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.RunWriter;
@@ -13,15 +14,18 @@ import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
+import dev.glomers.support.text.TextResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MaelstromResultsTest {
   @TempDir Path store;
@@ -64,9 +68,9 @@ class MaelstromResultsTest {
       run = Simulation.of(Parts.find().get("3c-broadcast"), test).run(1, writer.trace());
       writer.writeFiles(run, "");
     }
-    MaelstromResults results = MaelstromResults.read(store.resolve("latest"));
+    MaelstromResults results = MaelstromResults.read(store.resolve("latest"), 0);
     assertThat(results.valid()).isTrue();
-    assertThat(results.failedCheckers()).isEmpty();
+    assertThat(results.explain()).isEmpty();
     assertThat(results.serverMessageCount("recv-count"))
         .isBetween(1L, results.serverMessageCount("send-count") - 1);
     Map<Figure, Double> stored = results.figures().values();
@@ -75,62 +79,114 @@ class MaelstromResultsTest {
         .forEach((figure, value) -> assertThat(stored.get(figure)).isCloseTo(value, within(1e-5)));
   }
 
-  @Test
-  void failedCheckerIsReportedWithItsNameAndReason() throws IOException {
-    MaelstromResults results =
-        readResults(
-            """
-            {:stats {:valid? true} :net {:valid? true}
-             :workload {:valid? false :anomaly-types (:G1a :internal)}
-             :valid? false}
-            """);
+  /** Each file is Maelstrom's result for a node with a planted bug, or for a faulty setup. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          echo            | true  | "Please echo 29", "But received", {echo="PLEASE ECHO 29"
+          unique-ids      | true  | duplicated-count 9; duplicated {1=2,
+          broadcast       | true  | lost-count 4; lost [0, 1, 2, 3]
+          g-set           | true  | ; lost [0, 1,
+          g-counter       | true  | final-reads [3, 7]; acceptable [[10, 10]]
+          pn-counter      | true  | acceptable [[
+          kafka           | true  | bad-error-types [inconsistent-offsets]
+          txn-rw-register | true  | anomaly-types [G1b]
+          lin-kv          | true  | linearizable failed: can't read 3 from register 1
+          """)
+  void realResultIsExplainedByItsCheckersOwnFinding(String name, boolean isInvalid, String finding)
+      throws IOException {
+    MaelstromResults results = readResults(TextResources.read("/maelstrom/" + name + ".edn"));
+
     assertThat(results.valid()).isFalse();
-    assertThat(results.unknown()).isFalse();
-    assertThat(results.failedCheckers()).singleElement().asString().contains("workload", "G1a");
+    assertThat(results.invalid()).isEqualTo(isInvalid);
+    assertThat(results.explain())
+        .anySatisfy(sentence -> assertThat(sentence).contains(finding))
+        .allSatisfy(sentence -> assertThat(sentence).hasSizeLessThan(200))
+        .noneMatch(sentence -> sentence.contains("--time-limit"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ":valid? false :anomaly-types (:empty-transaction-graph)",
+        ":valid? :unknown :anomaly-types (:empty-transaction-graph)",
+        ":valid? :unknown :stable-count 0"
+      })
+  void longerTestIsAdvisedOnlyIfNoOperationFailed(String report) throws IOException {
+    String edn = "{:workload {%s} :availability {:ok-fraction %s} :valid? false}";
+
+    assertThat(readResults(edn.formatted(report, "1.0")).explain())
+        .last(STRING)
+        .endsWith("raise --time-limit");
+    assertThat(readResults(edn.formatted(report, "0.5")).explain())
+        .singleElement(STRING)
+        .startsWith("Maelstrom's checker workload");
   }
 
   @Test
-  void undecidedVerdictIsReportedAsUnknownAndNotAsValid() throws IOException {
-    MaelstromResults results = readResults("{:valid? :unknown}");
-    assertThat(results.valid()).isFalse();
-    assertThat(results.unknown()).isTrue();
-  }
-
-  @Test
-  void failedStatisticsNameTheOperationsThatNeverSucceeded() throws IOException {
+  void failedStatisticsNameAnOperationThatNeverSucceeded() throws IOException {
     MaelstromResults results =
         readResults(
             """
             {:stats {:valid? false
-                     :by-f {:crash {:valid? false} :poll {:valid? true} :send {:valid? false}}}
-             :workload {:valid? :unknown}
+                     :by-f {:crash {:valid? false} :poll {:valid? true} :send {:valid? false :count 9}}}
              :valid? false}
             """);
-    assertThat(results.failedCheckers())
-        .singleElement()
-        .asString()
-        .startsWith("no send succeeded")
-        .endsWith("raise --time-limit");
+    assertThat(results.explain()).singleElement(STRING).startsWith("no send succeeded (0 of 9)");
+  }
+
+  @Test
+  void rejectedKeyIsQuotedInsteadOfAnUndecidedKey() throws IOException {
+    MaelstromResults results =
+        readResults(
+            """
+            {:workload {:results {0 {:valid? :unknown :cause :timeout} 1 {:valid? false :novel 7}}
+                        :valid? false}
+             :valid? false}
+            """);
+    assertThat(results.explain()).singleElement(STRING).contains("results/1 failed", "novel=7");
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          :perf {:rate-graph {:error "verify gnuplot is installed and reachable"}} | install gnuplot
-          :workload {:valid? :unknown :stable-count 0}                             | raise --time-limit
-          :workload {:valid? :unknown :anomalies {:empty-transaction-graph true}}  | raise --time-limit
-          :workload {:valid? :unknown :anomaly-types (:cycle-search-timeout)}      | lower --rate
-          """)
-  void unknownVerdictHasTheRemedyForItsCause(String report, String remedy) throws IOException {
-    MaelstromResults results = readResults("{%s :valid? :unknown}".formatted(report));
-    assertThat(results.explainUnknown()).endsWith(remedy);
-    assertThat(results.failedCheckers()).isEmpty();
+  @ValueSource(
+      strings = {
+        "{:value 1 :value' 2}",
+        "#object[java.lang.Object 0x5c1bd44c \"an {object\"]",
+        "#:clojure.error{:phase :execution}",
+        "#inst \"2026-03-14\"",
+        "[1/3 ##NaN #{} #'a/b a$b__1 :1]",
+        "\"$1 \\\\ \\\" ;\""
+      })
+  void valueThatIsNoPlainEdnIsRead(String value) throws IOException {
+    String edn = "{:workload {:odd %s :lost (3) :valid? false} :valid? false}".formatted(value);
+
+    assertThat(readResults(edn).explain()).singleElement(STRING).endsWith("lost [3]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "}", "[1]", "{:valid?}", "{:stats {:valid? true}", "{:a \"b"})
+  void exitStatusGivesTheVerdictOfAnUnreadableFile(String text) throws IOException {
+    assertThat(readResults(text).explain()).singleElement(STRING).contains("exit status");
+    for (int status : List.of(0, 1, 2, 255)) {
+      assertThat(MaelstromResults.read(store, status).valid()).isEqualTo(status == 0);
+      assertThat(MaelstromResults.read(store, status).invalid()).isEqualTo(status == 1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n0 → n1, true", "n0 → seq-kv, false", "c1 → n0, false"})
+  void onlyAMessageBetweenNodesCanMeetAPartition(String link, boolean expected) throws IOException {
+    Files.writeString(store.resolve("messages.svg"), "<title >" + link + " {}</title>");
+    MaelstromResults results = readResults("{:net {:servers {:send-count 8}} :valid? true}");
+
+    assertThat(results.nodesCommunicate()).isEqualTo(expected);
   }
 
   private MaelstromResults readResults(String edn) throws IOException {
     Files.writeString(store.resolve("results.edn"), edn);
-    return MaelstromResults.read(store);
+    return MaelstromResults.read(store, 0);
   }
 }

@@ -3,12 +3,15 @@ package dev.glomers.session.maelstrom;
 import dev.glomers.guest.UserEnvironment;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
-import java.io.File;
+import dev.glomers.support.installation.CommandPath;
+import dev.glomers.support.text.EscapeSequences;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -21,12 +24,20 @@ public record Maelstrom(Path script) {
   private static final String SCRIPT_NAME = "maelstrom";
 
   /**
-   * {@linkplain #find Locates} Maelstrom.
+   * Locates Maelstrom. The search uses the explicit location if there is one, otherwise the
+   * environment variable {@code MAELSTROM} if it is set, and otherwise the {@code PATH}. A location
+   * may be the start script or its directory.
    *
    * @throws UserError if Maelstrom is not installed; the message says how to install it
    */
   public static Maelstrom require(Optional<Path> explicitLocation) {
-    return find(explicitLocation)
+    Optional<Path> fromVariable = Optional.ofNullable(System.getenv("MAELSTROM")).map(Path::of);
+    return explicitLocation
+        .or(() -> fromVariable)
+        .or(() -> CommandPath.find(Path.of(SCRIPT_NAME)))
+        .map(location -> Files.isDirectory(location) ? location.resolve(SCRIPT_NAME) : location)
+        .filter(script -> Files.isRegularFile(script) && Files.isExecutable(script))
+        .map(script -> new Maelstrom(script.toAbsolutePath()))
         .orElseThrow(
             () ->
                 new UserError(
@@ -37,35 +48,18 @@ public record Maelstrom(Path script) {
   }
 
   /**
-   * Locates Maelstrom. The search uses the explicit location if there is one, otherwise the
-   * environment variable {@code MAELSTROM} if it is set, and otherwise the {@code PATH}. A location
-   * may be the start script or its directory.
-   *
-   * @return empty if the search finds no executable script
+   * Runs {@code maelstrom test}, passes on each line of its output, and returns its exit status.
    */
-  private static Optional<Maelstrom> find(Optional<Path> explicitLocation) {
-    Optional<Path> fromVariable = Optional.ofNullable(System.getenv("MAELSTROM")).map(Path::of);
-    Optional<Path> configured = explicitLocation.or(() -> fromVariable);
-    Stream<Path> candidates = configured.isPresent() ? configured.stream() : candidatesOnPath();
-    return candidates
-        .map(location -> Files.isDirectory(location) ? location.resolve(SCRIPT_NAME) : location)
-        .filter(script -> Files.isRegularFile(script) && Files.isExecutable(script))
-        .findFirst()
-        .map(script -> new Maelstrom(script.toAbsolutePath()));
-  }
-
-  private static Stream<Path> candidatesOnPath() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .filter(directory -> !directory.isEmpty())
-        .map(directory -> Path.of(directory, SCRIPT_NAME));
-  }
-
-  /**
-   * Starts {@code maelstrom test} with these arguments, and returns without waiting for the test.
-   */
-  MaelstromRun startTest(List<String> flags, CleanupScope scope) throws IOException {
-    return new MaelstromRun(
-        scope.startTool(processBuilder("test", flags).redirectErrorStream(true)));
+  int test(List<String> flags, Consumer<String> output) throws IOException, InterruptedException {
+    try (CleanupScope scope = CleanupScope.open()) {
+      Process process = scope.startTool(processBuilder("test", flags).redirectErrorStream(true));
+      try (var reader = process.inputReader()) {
+        reader.lines().map(EscapeSequences::removeFrom).forEach(output);
+      } catch (UncheckedIOException e) {
+        // Killing the process closes its output, and then there is nothing left to read.
+      }
+      return process.waitFor();
+    }
   }
 
   /**

@@ -1,11 +1,11 @@
 package dev.glomers.session.maelstrom;
 
-import static us.bpsm.edn.Keyword.newKeyword;
+import static dev.glomers.session.maelstrom.ClojureData.lookUp;
 
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
+import dev.glomers.support.text.TextFiles;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,90 +13,67 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import us.bpsm.edn.Keyword;
-import us.bpsm.edn.parser.Parseable;
-import us.bpsm.edn.parser.Parser;
-import us.bpsm.edn.parser.Parsers;
+import java.util.regex.Pattern;
 
 /**
- * The verdict and the measurements of a finished Maelstrom test, read from its {@code results.edn}.
+ * The verdict and the measurements of a finished Maelstrom test.
  *
  * @param store the directory in which Maelstrom saved the logs and results of the test
- * @param edn the parsed file: a map with the overall verdict and the report of each checker
+ * @param reports the map in {@code results.edn}, with the verdict and the report of each checker
+ * @param exitStatus Maelstrom's exit status, which gives the verdict if that file is unreadable
  */
-record MaelstromResults(Path store, Object edn) {
-  private static final String FILE_NAME = "results.edn";
+record MaelstromResults(Path store, Map<?, ?> reports, int exitStatus) {
+  /** Matches the tooltip of a message from one node to another in Maelstrom's diagram. */
+  private static final Pattern MESSAGE_TO_PEER = Pattern.compile(">n\\d+ \\S+ n\\d+ ");
 
-  /** The keys under which Maelstrom's checkers explain a failure, in the order of preference. */
-  private static final List<String> REASON_KEYS =
-      List.of("bad-error-types", "anomaly-types", "lost", "errors", "ok-fraction");
-
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E-?\\d+)?");
   private static final double MILLIS_PER_SECOND = 1000;
 
-  static MaelstromResults read(Path store) throws IOException {
-    try (Reader file = Files.newBufferedReader(store.resolve(FILE_NAME))) {
-      Parseable input = Parsers.newParseable(file);
-      Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
-      return new MaelstromResults(store, parser.nextValue(input));
+  static MaelstromResults read(Path store, int exitStatus) {
+    String text = readText(store.resolve("results.edn")).orElse("");
+    return new MaelstromResults(store, ClojureData.parseMap(text), exitStatus);
+  }
+
+  private static Optional<String> readText(Path file) {
+    try {
+      return Optional.of(TextFiles.decode(Files.readAllBytes(file)));
+    } catch (IOException e) {
+      return Optional.empty();
     }
+  }
+
+  private boolean isReadable() {
+    return !lookUp(reports, "valid?").equals("nil");
   }
 
   /** Returns whether all of Maelstrom's checkers passed the test. */
   boolean valid() {
-    return Boolean.TRUE.equals(lookUp(edn, "valid?"));
+    return isReadable() ? lookUp(reports, "valid?").equals("true") : exitStatus == 0;
   }
 
-  /** Returns whether Maelstrom's checkers could not decide if the test passed or failed. */
-  boolean unknown() {
-    return newKeyword("unknown").equals(lookUp(edn, "valid?"));
+  /** Returns whether a checker rejected the test. An undecided test is not valid either. */
+  boolean invalid() {
+    return isReadable() ? lookUp(reports, "valid?").equals("false") : exitStatus == 1;
   }
 
-  /** Returns the cause of an {@linkplain #unknown unknown} verdict, and its remedy. */
-  String explainUnknown() {
-    if (edn.toString().contains("verify gnuplot is installed")) {
-      return "Maelstrom could not draw its plots; install gnuplot";
+  /** Returns a sentence for each checker that did not pass the test, and any remedy. */
+  List<String> explain() {
+    if (!isReadable()) {
+      return List.of("cannot read results.edn, so Maelstrom's exit status gave the verdict");
     }
-    boolean lacksOperations =
-        Long.valueOf(0).equals(lookUp(edn, "workload", "stable-count"))
-            || lookUp(edn, "workload", "anomalies", "empty-transaction-graph") != null;
-    return lacksOperations
-        ? "too few operations succeeded for Maelstrom to judge them; raise --time-limit"
-        : "Maelstrom's checker gave up or crashed; run the test again, or lower --rate";
-  }
-
-  /** Describes each checker that failed the test, with the reason if its report has one. */
-  List<String> failedCheckers() {
-    return namesOfFailedReports(edn).stream().map(this::describeFailure).toList();
-  }
-
-  private String describeFailure(String checker) {
-    if (checker.equals("stats")) {
-      List<String> types = namesOfFailedReports(lookUp(edn, "stats", "by-f"));
-      types.remove("crash"); // The crashes of Kafka's clients are deliberate, and never succeed.
-      return "no %s succeeded, which Maelstrom rejects; if the nodes are correct, raise --time-limit"
-          .formatted(types.isEmpty() ? "operation of some type" : String.join(" or ", types));
+    List<String> sentences = new ArrayList<>();
+    reports.forEach(
+        (name, report) -> Findings.describe(name.toString(), report).ifPresent(sentences::add));
+    Object workload = lookUp(reports, "workload");
+    boolean hasNothingToJudge =
+        lookUp(workload, "anomaly-types").toString().equals("[empty-transaction-graph]")
+            || (lookUp(workload, "valid?").equals("unknown")
+                && lookUp(workload, "stable-count").equals("0"));
+    // Failed operations leave nothing to judge either, and a longer test would not help then.
+    if (hasNothingToJudge && number("availability", "ok-fraction").equals(Optional.of(1.0))) {
+      sentences.add("the test had too few operations for Maelstrom to judge; raise --time-limit");
     }
-    for (String key : REASON_KEYS) {
-      Object reason = lookUp(edn, checker, key);
-      if (reason != null) {
-        return "%s (%s %s)".formatted(checker, key, reason);
-      }
-    }
-    return checker;
-  }
-
-  /** Returns the keys of the reports in an EDN map whose verdict is false, and not only unknown. */
-  private static List<String> namesOfFailedReports(@Nullable Object reports) {
-    List<String> names = new ArrayList<>();
-    if (reports instanceof Map<?, ?> reportsByName) {
-      for (Object key : reportsByName.keySet()) {
-        if (key instanceof Keyword name && Boolean.FALSE.equals(lookUp(reports, key, "valid?"))) {
-          names.add(name.getName());
-        }
-      }
-    }
-    return names;
+    return sentences;
   }
 
   /** Returns the performance figures that Maelstrom measured, with all times in milliseconds. */
@@ -109,12 +86,12 @@ record MaelstromResults(Path store, Object edn) {
   }
 
   private Optional<Double> measurement(Figure figure) {
-    // The keys of stable-latencies are quantiles. EDN reads the maximum's key, 1, as a Long.
+    // The keys of stable-latencies are quantiles.
     return switch (figure) {
       case MSGS_PER_OP -> number("net", "servers", "msgs-per-op");
       case ALL_MSGS_PER_OP -> number("net", "all", "msgs-per-op");
-      case LATENCY_MEDIAN -> number("workload", "stable-latencies", 0.5);
-      case LATENCY_MAX -> number("workload", "stable-latencies", 1L);
+      case LATENCY_MEDIAN -> number("workload", "stable-latencies", "0.5");
+      case LATENCY_MAX -> number("workload", "stable-latencies", "1");
       case WORST_LAG ->
           number("workload", "worst-realtime-lag", "lag")
               .map(seconds -> seconds * MILLIS_PER_SECOND);
@@ -124,25 +101,23 @@ record MaelstromResults(Path store, Object edn) {
 
   /** Returns a count of the messages between servers, such as {@code send-count}. */
   long serverMessageCount(String key) {
-    return lookUp(edn, "net", "servers", key) instanceof Number count ? count.longValue() : 0;
-  }
-
-  private Optional<Double> number(Object... path) {
-    return lookUp(edn, path) instanceof Number value
-        ? Optional.of(value.doubleValue())
-        : Optional.empty();
+    return number("net", "servers", key).orElse(0.0).longValue();
   }
 
   /**
-   * Returns the value at a path of keys in nested EDN maps, or null if there is no such value. A
-   * string in the path stands for the EDN keyword with that name.
+   * Returns whether a node has sent a message to another node. Maelstrom's counts include the
+   * messages to services, which no partition cuts off, so only its diagram shows the difference.
    */
-  private static @Nullable Object lookUp(@Nullable Object root, Object... path) {
-    Object value = root;
-    for (Object key : path) {
-      Object ednKey = key instanceof String name ? newKeyword(name) : key;
-      value = value instanceof Map<?, ?> map ? map.get(ednKey) : null;
-    }
-    return value;
+  boolean nodesCommunicate() {
+    return serverMessageCount("send-count") > 0
+        && readText(store.resolve("messages.svg"))
+            .map(MESSAGE_TO_PEER.asPredicate()::test)
+            .orElse(true);
+  }
+
+  private Optional<Double> number(String... path) {
+    return Optional.of(lookUp(reports, path).toString())
+        .filter(NUMBER.asMatchPredicate())
+        .map(Double::valueOf);
   }
 }

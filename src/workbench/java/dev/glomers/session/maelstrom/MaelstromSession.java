@@ -9,7 +9,6 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.session.NodeLauncher;
-import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
@@ -23,11 +22,9 @@ import dev.glomers.sweep.ResultRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * One execution of {@code glomers maelstrom}, which runs official tests and judges the results.
@@ -38,8 +35,6 @@ import java.util.Optional;
  */
 public record MaelstromSession(
     Maelstrom maelstrom, List<String> extraFlags, boolean enforceGoals, int maxAttempts) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-
   /** The result of one test on Maelstrom, with its label in the table and its exit status. */
   private enum Verdict {
     VALID("valid", ExitStatus.OK),
@@ -124,94 +119,74 @@ public record MaelstromSession(
       Notice.print("if you run the following command yourself, it lacks your " + settings);
     }
     for (int attempt = 1; ; attempt++) {
-      printCommand(arguments);
-      MaelstromRun run;
-      try (CleanupScope scope = CleanupScope.open()) {
-        run = maelstrom.startTest(arguments, scope);
-        awaitWithProgress(run, testCase);
+      CommandLayout.wrap("", "maelstrom test " + ShellWords.join(arguments), Layout.current())
+          .forEach(System.err::println);
+      MaelstromLog log = new MaelstromLog();
+      int exitStatus;
+      try (Progress progress = Progress.start(testCase.name())) {
+        progress.follow(() -> log.position(testCase.test().timeLimit()));
+        exitStatus = maelstrom.test(arguments, log::add);
       }
-      Optional<MaelstromResults> results = run.readResults();
-      if (results.isEmpty()) {
-        List<String> lastLines = run.log().lastLines();
-        lastLines.forEach(line -> Layout.current().item(line).forEach(System.err::println));
-        List<String> notes = new ArrayList<>(run.log().describeSilencedNodes());
-        notes.addAll(adviceAfter(lastLines));
-        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", notes);
+      if (log.runDirectory().isEmpty()) {
+        return reportCrash(testCase, log);
       }
-      FaultEffects faults = run.log().faultEffects(results.get());
-      List<String> silences = run.log().describeSilencedNodes();
-      boolean inconclusive = results.get().valid() && faults.provesNothing() && silences.isEmpty();
-      Outcome outcome = evaluate(testCase, results.get(), faults, silences);
-      Files.writeString(
-          results.get().store().resolve(ResultStore.VERDICT_FILE), outcome.verdict.label + "\n");
-      if (!inconclusive || attempt >= maxAttempts) {
+      Path store = log.runDirectory().orElseThrow().toAbsolutePath();
+      Outcome outcome = evaluate(testCase, MaelstromResults.read(store, exitStatus), log);
+      try {
+        Files.writeString(store.resolve(ResultStore.VERDICT_FILE), outcome.verdict.label + "\n");
+      } catch (IOException e) {
+        Notice.print("cannot store the verdict in " + store);
+      }
+      if (outcome.verdict != Verdict.VALID_WITHOUT_FAULT_EFFECT
+          || log.describeSilencedNodes().isPresent()
+          || attempt >= maxAttempts) {
         return outcome;
       }
       Notice.print("the faults had no effect, so the test runs again");
     }
   }
 
-  /** Returns what helps if our JVM nodes have missed Maelstrom's deadline for {@code init}. */
-  private List<String> adviceAfter(List<String> lastLines) {
-    boolean missedInit = String.join("\n", lastLines).contains("respond to an init message");
-    if (!missedInit || !runsOurLauncher() || Packaging.isNative()) {
-      return List.of();
+  /** Prints the end of the log of a test that has no results. */
+  private Outcome reportCrash(TestCase testCase, MaelstromLog log) {
+    log.lastLines().forEach(line -> Layout.current().item(line).forEach(System.err::println));
+    List<String> notes = new ArrayList<>(log.describeSilencedNodes().stream().toList());
+    boolean onlyMissedInit = notes.isEmpty() && !log.nodesThatMissedInit().isEmpty();
+    if (onlyMissedInit && runsOurLauncher() && !Packaging.isNative()) {
+      notes.add(
+          "on a slow or busy machine, JVMs can miss Maelstrom's 10 s for init. Run the test again, or build the native executable: ./mvnw package -Dnative -Dquickly");
     }
-    return List.of(
-        "on a slow or busy machine, JVMs can miss Maelstrom's 10 s for init. Run the test again, use JDK 25 or later, or build the native executable: ./mvnw package -Dnative -Dquickly");
+    return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", notes);
   }
 
-  private static void printCommand(List<String> arguments) {
-    CommandLayout.wrap("", "maelstrom test " + ShellWords.join(arguments), Layout.current())
-        .forEach(System.err::println);
-  }
-
-  private static void awaitWithProgress(MaelstromRun run, TestCase testCase)
-      throws IOException, InterruptedException {
-    try (Progress progress = Progress.start(testCase.name())) {
-      Duration workloadTime = Duration.ZERO;
-      while (!run.await(POLL_INTERVAL)) {
-        Phase phase = run.log().phase();
-        if (phase == Phase.RUNNING) {
-          workloadTime = workloadTime.plus(POLL_INTERVAL);
-        }
-        progress.show(
-            Progress.Position.of(
-                phase.toString(), workloadTime.toSeconds(), testCase.test().timeLimit()));
-      }
-    }
-  }
-
-  private Outcome evaluate(
-      TestCase testCase, MaelstromResults results, FaultEffects faults, List<String> silences) {
+  private Outcome evaluate(TestCase testCase, MaelstromResults results, MaelstromLog log) {
+    FaultEffects faults = log.faultEffects(results);
     Figures figures = results.figures();
     List<String> overLimit = figures.overLimit(testCase.part().limit());
     List<String> overGoal = figures.overGoal(testCase.part().goal());
     Verdict verdict;
-    if (results.unknown()) {
-      verdict = Verdict.UNKNOWN;
-    } else if (!results.valid()) {
-      verdict = Verdict.INVALID;
+    if (!results.valid()) {
+      verdict = results.invalid() ? Verdict.INVALID : Verdict.UNKNOWN;
     } else if (!overLimit.isEmpty()) {
       verdict = Verdict.OVER_LIMIT;
     } else if (enforceGoals && !overGoal.isEmpty()) {
       verdict = Verdict.OVER_GOAL;
-    } else if (faults.provesNothing()) {
+    } else if (faults.provesNothing()
+        && (!faults.onlyHarmlessPartitions() || results.nodesCommunicate())) {
       verdict = Verdict.VALID_WITHOUT_FAULT_EFFECT;
     } else {
       verdict = Verdict.VALID;
     }
 
-    List<String> notes = new ArrayList<>(results.failedCheckers());
-    notes.addAll(silences);
-    notes.addAll(overLimit);
-    notes.addAll(overGoal);
-    if (results.unknown()) {
-      notes.add(results.explainUnknown());
+    List<String> notes = new ArrayList<>(results.explain());
+    for (String node : log.nodesThatMissedInit()) {
+      notes.add("after a restart, " + node + " did not answer init within Maelstrom's 10 s");
     }
-    if (!results.valid() || !silences.isEmpty()) {
+    log.describeSilencedNodes().ifPresent(notes::add);
+    if (!notes.isEmpty()) {
       notes.add("see " + results.store());
     }
+    notes.addAll(overLimit);
+    notes.addAll(overGoal);
     return new Outcome(testCase, verdict, figures, faults.describe(), notes);
   }
 }
