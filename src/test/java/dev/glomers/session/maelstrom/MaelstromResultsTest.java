@@ -94,7 +94,11 @@ class MaelstromResultsTest {
           pn-counter      | true  | acceptable [[
           kafka           | true  | bad-error-types [inconsistent-offsets]
           txn-rw-register | true  | anomaly-types [G1b]
+          txn-list-append | true  | anomaly-types [G-single-item, G0, G1b
           lin-kv          | true  | linearizable failed: can't read 3 from register 1
+          mistyped-model  | false | model (:serialisable); known models are: #{
+          missing-tools   | false | workload could not decide: java.io.IOException: Cannot run program "dot"
+          missing-tools   | false | verify gnuplot is installed
           """)
   void realResultIsExplainedByItsCheckersOwnFinding(String name, boolean isInvalid, String finding)
       throws IOException {

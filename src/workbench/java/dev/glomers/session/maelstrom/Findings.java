@@ -72,7 +72,8 @@ final class Findings {
   /** Returns the first message in the text, or else the beginning of the text. */
   private static String quote(String text) {
     Matcher message = MESSAGE.matcher(text);
-    String quote = message.find() ? message.group(1).replace("\\\"", "\"") : text;
+    String quote =
+        message.find() ? message.group(1).replace("\\\"", "\"").replace("\\n", " ") : text;
     return quote.length() > MAX_QUOTE_LENGTH ? quote.substring(0, MAX_QUOTE_LENGTH) + "..." : quote;
   }
 }

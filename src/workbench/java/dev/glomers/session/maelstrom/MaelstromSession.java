@@ -178,8 +178,9 @@ public record MaelstromSession(
     }
 
     List<String> notes = new ArrayList<>(results.explain());
-    for (String node : log.nodesThatMissedInit()) {
-      notes.add("after a restart, " + node + " did not answer init within Maelstrom's 10 s");
+    String lateNodes = String.join(", ", log.nodesThatMissedInit());
+    if (!lateNodes.isEmpty()) {
+      notes.add("after a restart, " + lateNodes + " did not answer init within Maelstrom's 10 s");
     }
     log.describeSilencedNodes().ifPresent(notes::add);
     if (!notes.isEmpty()) {
