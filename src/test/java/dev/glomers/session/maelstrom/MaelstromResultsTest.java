@@ -184,9 +184,8 @@ class MaelstromResultsTest {
   @CsvSource({"n0 → n1, true", "n0 → seq-kv, false", "c1 → n0, false"})
   void onlyAMessageBetweenNodesCanMeetAPartition(String link, boolean expected) throws IOException {
     Files.writeString(store.resolve("messages.svg"), "<title >" + link + " {}</title>");
-    MaelstromResults results = readResults("{:net {:servers {:send-count 8}} :valid? true}");
 
-    assertThat(results.nodesCommunicate()).isEqualTo(expected);
+    assertThat(readResults("{:valid? true}").nodesCommunicate()).isEqualTo(expected);
   }
 
   private MaelstromResults readResults(String edn) throws IOException {

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 record MaelstromResults(Path store, Map<?, ?> reports, int exitStatus) {
   /** Matches the tooltip of a message from one node to another in Maelstrom's diagram. */
-  private static final Pattern MESSAGE_TO_PEER = Pattern.compile(">n\\d+ \\S+ n\\d+ ");
+  private static final Pattern TO_PEER = Pattern.compile(">n\\d+ \\S+ n\\d+ ");
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E-?\\d+)?");
   private static final double MILLIS_PER_SECOND = 1000;
@@ -109,10 +109,9 @@ record MaelstromResults(Path store, Map<?, ?> reports, int exitStatus) {
    * messages to services, which no partition cuts off, so only its diagram shows the difference.
    */
   boolean nodesCommunicate() {
-    return serverMessageCount("send-count") > 0
-        && readText(store.resolve("messages.svg"))
-            .map(MESSAGE_TO_PEER.asPredicate()::test)
-            .orElse(true);
+    return readText(store.resolve("messages.svg"))
+        .map(svg -> TO_PEER.matcher(svg).find())
+        .orElse(true);
   }
 
   private Optional<Double> number(String... path) {
