@@ -80,12 +80,6 @@ public final class RunProgress implements Trace {
     return new Position(seconds, plannedSeconds(), current.name);
   }
 
-  /** Returns the planned seconds that have not passed yet. */
-  public long secondsLeft() {
-    Position current = position();
-    return current.plannedSeconds - current.seconds;
-  }
-
   /** Returns the position in the form in which the user sees it. */
   public Progress.Position describe() {
     Position current = position();

@@ -146,17 +146,6 @@ public final class TestPool implements AutoCloseable {
     return keys;
   }
 
-  /**
-   * Estimates the seconds for which a test that has not ended will occupy the whole pool.
-   *
-   * @param secondsLeft the time that the test still needs
-   */
-  public static double secondsOfCapacity(OfficialTest test, double secondsLeft) {
-    double ofProcesses = secondsLeft * Math.min(1, (double) test.nodeCount() / MAX_PROCESSES);
-    double ofLoad = Math.min(secondsLeft, test.timeLimit() + 1) * (double) loadOf(test) / maxLoad();
-    return Math.max(ofProcesses, ofLoad);
-  }
-
   private static int loadOf(OfficialTest test) {
     return Math.min(maxLoad(), test.nodeCount() + (int) (test.rate() / RATE_PER_PROCESS));
   }

@@ -73,11 +73,4 @@ class SearchTest {
     assertThat(runOfficialSeeds("3c", new Budget(1000, 20_000, 0, 0, 0, 0))).isZero();
     assertThat(nextRound()).map(Trial::kind).contains(TrialKind.OVERLAP);
   }
-
-  @Test
-  void estimateCountsTheWorkThatSmallRunsNeedAndNotTheWholeBudget() throws IOException {
-    long work = runFirstOfficialTest("3a", Budget.OF_BEANS).run().messages();
-
-    assertThat(search.workLeft()).isBetween(29 * work, 32 * work);
-  }
 }

@@ -33,6 +33,18 @@ class ProgressTest {
   }
 
   @Test
+  void longTextIsCutAndLeavesRoomForTheElapsedTime() {
+    StatusLine statusLine = new StatusLine(new PrintStream(output, true, UTF_8));
+    try (Progress progress = new Progress("3b", statusLine, line -> {})) {
+      progress.show("test ".repeat(100));
+
+      progress.refresh(Duration.ofSeconds(61));
+
+      assertThat(output.toString(UTF_8)).endsWith(" (1:01)");
+    }
+  }
+
+  @Test
   void statusLineMakesWayForOtherOutputAndDisappearsAtTheEnd() {
     PrintStream terminal = new PrintStream(output, true, UTF_8);
     StatusLine statusLine = new StatusLine(terminal);

@@ -2,6 +2,7 @@ package dev.glomers.check.ladder;
 
 import dev.glomers.check.ladder.Trial.Outcome;
 import dev.glomers.history.Anomaly;
+import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.session.nodes.BusyMachine;
@@ -60,7 +61,7 @@ public final class LadderClimb {
     ladder = runner.ladder();
     unconfirmedRuns = runner.unconfirmedRuns();
     harderTests = new HarderTests(ladder);
-    planner = new TrialPlanner(runner, schedule, search);
+    planner = new TrialPlanner(runner, schedule);
   }
 
   /**
@@ -114,8 +115,9 @@ public final class LadderClimb {
    * @throws UserError if a test that is no harder than the official test allows no verdict
    */
   Optional<Outcome> runTests() throws IOException {
-    try {
-      return runner.progress().showDuring(part.name(), this::findFailure);
+    try (Progress bar = Progress.start(part.name())) {
+      bar.follow(runner.progress()::position);
+      return findFailure();
     } catch (UserError noVerdict) {
       Tasks.throwIfCanceled();
       return Optional.of(endRunsAndFindWrongData().orElseThrow(() -> noVerdict));

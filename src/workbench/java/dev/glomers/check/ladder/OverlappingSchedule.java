@@ -167,7 +167,6 @@ final class OverlappingSchedule implements TrialSchedule {
     }
 
     private void startFullRun() {
-      runner.progress().repeat(trial);
       fullRun = pool.submit(trial.test(), listener -> runner.run(trial, listener));
     }
 

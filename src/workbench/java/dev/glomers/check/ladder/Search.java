@@ -4,7 +4,6 @@ import dev.glomers.check.ladder.Trial.Outcome;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.session.nodes.Budget;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Keeps count of the runs on which the verdict of one part rests, and decides when the search for
@@ -30,7 +29,6 @@ final class Search {
 
   private final Ladder ladder;
   private final Budget budget;
-  private final List<Trial> furtherOfficial;
 
   /** The time for which the user wants the later rounds to last at least. */
   private final Duration extraTime;
@@ -45,15 +43,12 @@ final class Search {
   private long raceWorkLeft;
   private int furtherSeedCount;
   private boolean usesNetwork;
-  private long allWork;
-  private double allPlannedOperations;
   private long deadlineNanos;
 
   Search(Ladder ladder, Budget budget, Duration extraTime) {
     this.ladder = ladder;
     this.budget = budget;
     this.extraTime = extraTime;
-    furtherOfficial = ladder.furtherOfficial();
     networkWorkLeft = budget.networkWork();
     raceWorkLeft = budget.raceWork();
   }
@@ -62,9 +57,7 @@ final class Search {
   void count(Outcome outcome) {
     runCount++;
     long work = workOf(outcome);
-    allWork += work;
     totalCost += costOf(outcome);
-    allPlannedOperations += outcome.trial().plannedOperations();
     usesNetwork |= outcome.run().serverMessages() > 0;
     if (ladder.isOfficial(outcome.trial())) {
       officialRunCount++;
@@ -124,29 +117,6 @@ final class Search {
 
   void endLaterRounds() {
     phase = Phase.HARDER_TESTS;
-    networkWorkLeft = 0;
-    raceWorkLeft = 0;
-  }
-
-  /** Estimates the number of messages that the search will still simulate. */
-  long workLeft() {
-    long ofRounds =
-        (usesNetwork ? Math.max(0, networkWorkLeft) : 0)
-            + (ladder.canBePreempted() ? Math.max(0, raceWorkLeft) : 0);
-    double officialOperations =
-        furtherOfficial.stream().skip(furtherSeedCount).mapToDouble(Trial::plannedOperations).sum();
-    long ofAllSeeds = Math.round(officialOperations * allWork / Math.max(1, allPlannedOperations));
-    long affordable = (budget.totalCost() - totalCost) * allWork / Math.max(1, totalCost);
-    return Math.max(ofRounds, Math.min(ofRounds + ofAllSeeds, affordable));
-  }
-
-  /** Returns the rest of the time that the user has added. */
-  Duration extraTimeLeft() {
-    return switch (phase) {
-      case FIRST_TESTS -> extraTime;
-      case LATER_ROUNDS -> Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
-      case HARDER_TESTS, OFFICIAL_SEEDS -> Duration.ZERO;
-    };
   }
 
   /**

@@ -15,22 +15,22 @@ final class TrialPlanner {
   private final HarderTests harderTests;
   private final TrialSchedule schedule;
   private final PartProgress progress;
-  private final Search search;
 
   /** The messages of the latest trial, which predict the harder tests that can affect the nodes. */
   private Transcript latestTranscript = new Transcript();
 
-  TrialPlanner(TrialRunner runner, TrialSchedule schedule, Search search) {
+  TrialPlanner(TrialRunner runner, TrialSchedule schedule) {
     this.schedule = schedule;
-    this.search = search;
     ladder = runner.ladder();
     harderTests = new HarderTests(ladder);
     progress = runner.progress();
   }
 
   void beforeSmallTests() {
-    progress.expectLadder(ladder);
-    progress.expect(harderTests.trials(latestTranscript));
+    progress.expect(ladder.small());
+    progress.expect(ladder.official());
+    progress.expect(ladder.longPartition());
+    progress.expect(ladder.furtherOfficial());
     // Trials start in this order. The first gives the quickest failure, and the official ones last
     // longest.
     schedule.announce(ladder.small().subList(0, 1));
@@ -68,7 +68,7 @@ final class TrialPlanner {
   }
 
   Outcome await(Trial trial) throws IOException {
-    progress.await(trial, search.workLeft(), search.extraTimeLeft());
+    progress.begin(trial);
     Outcome outcome = schedule.await(trial);
     latestTranscript = outcome.transcript();
     return outcome;

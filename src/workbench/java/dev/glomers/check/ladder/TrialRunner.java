@@ -64,7 +64,7 @@ final class TrialRunner implements AutoCloseable {
   private final TrialJudge judge;
   private final UnconfirmedRuns unconfirmedRuns = new UnconfirmedRuns();
   private final Pursuit pursuit;
-  private final PartProgress progress;
+  private final PartProgress progress = new PartProgress();
   private final FloodWarning floodWarning;
 
   /** Owns the logs of real processes. */
@@ -88,7 +88,6 @@ final class TrialRunner implements AutoCloseable {
     ladder = new Ladder(part, isSimulated(), nodes.canBePreempted());
     judge = new TrialJudge(part, ladder);
     pursuit = new Pursuit(ladder);
-    progress = new PartProgress(isSimulated(), System::nanoTime);
     floodWarning = new FloodWarning(part.name());
     scope = CleanupScope.open();
   }
@@ -111,7 +110,6 @@ final class TrialRunner implements AutoCloseable {
     return pursuit;
   }
 
-  /** Returns the estimate to which this runner reports each of its runs. */
   PartProgress progress() {
     return progress;
   }
@@ -182,8 +180,6 @@ final class TrialRunner implements AutoCloseable {
 
   private Outcome run(Trial trial, Trace listener, UnaryOperator<Simulation> adjustRealRun)
       throws IOException {
-    Trace ofProgress = progress.begin(trial);
-    Trace trace = Trace.all(listener, ofProgress);
     Outcome outcome;
     if (nodes instanceof NodesUnderTest.Real processes) {
       Predicate<String> isFatalKind = AnomalyKinds.failuresOf(trial.test().workload());
@@ -192,11 +188,10 @@ final class TrialRunner implements AutoCloseable {
               processes,
               simulation -> adjustRealRun.apply(simulation.endingEarly(isFatalKind)),
               trial,
-              trace);
+              listener);
     } else {
-      outcome = runSimulated(trial, trace, /* mayEndEarly= */ ladder.shouldEndEarly(trial));
+      outcome = runSimulated(trial, listener, /* mayEndEarly= */ ladder.shouldEndEarly(trial));
     }
-    progress.end(trial, ofProgress);
     pursuit.note(outcome);
     return outcome;
   }

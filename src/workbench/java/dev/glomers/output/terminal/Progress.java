@@ -97,16 +97,15 @@ public final class Progress implements AutoCloseable {
       return;
     }
     Position current = position.get();
-    String text =
-        "%s: %s (%d:%02d)"
-            .formatted(task, current.text(), elapsed.toMinutes(), elapsed.toSecondsPart());
+    String text = task + ": " + current.text();
+    String time = " (%d:%02d)".formatted(elapsed.toMinutes(), elapsed.toSecondsPart());
     if (statusLine != null) {
       // A line that fills the last column would move the cursor to the next line.
-      int maxColumns = Layout.current().width() - 1;
-      statusLine.show(Layout.longestPrefix(bar(current) + Layout.printable(text), maxColumns));
+      int room = Layout.current().width() - 1 - time.length();
+      statusLine.show(Layout.longestPrefix(bar(current) + Layout.printable(text), room) + time);
       hasDrawn = true;
     } else if (elapsed.compareTo(nextLogTime) >= 0) {
-      log.accept(Notice.PREFIX + text);
+      log.accept(Notice.PREFIX + text + time);
       // The intervals double, so that a sweep of many hours does not flood its log.
       nextLogTime =
           elapsed.plus(elapsed.compareTo(MAX_LOG_INTERVAL) < 0 ? elapsed : MAX_LOG_INTERVAL);
