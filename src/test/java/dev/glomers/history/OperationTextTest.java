@@ -73,7 +73,7 @@ class OperationTextTest {
   @Test
   void failureOfAnOperationsSecondRequestNamesThatRequest() {
     Operation operation = fail(new Read(), new RpcException(ErrorCode.ABORT, "busy"));
-    operation.markFailedRequest("commit_offsets");
+    operation.markFailedRequest("commit_offsets", /* gotReply= */ true);
     assertThat(operation).hasToString("n1 refused commit_offsets with error 14 (busy)");
   }
 
@@ -87,6 +87,14 @@ class OperationTextTest {
   void timeoutIsDescribedWithItsDuration() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.TIMEOUT, "no reply")))
         .hasToString("n1 timed out on add delta=3 after 96 ms");
+  }
+
+  @Test
+  void replyWithTheCodeOfATimeoutIsDescribedAsAReply() {
+    Operation operation = fail(new Add(3), new RpcException(ErrorCode.TIMEOUT, "no reply"));
+    operation.markFailedRequest("add", /* gotReply= */ true);
+
+    assertThat(operation).hasToString("n1 replied to add delta=3 with error 0 (no reply)");
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.glomers.history;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +41,7 @@ public final class Operation {
   private int completionPosition;
   private boolean nodeWasDown;
   private boolean retried;
+  private boolean failedByReply;
   private @Nullable String failedRequestType;
 
   Operation(
@@ -89,9 +89,10 @@ public final class Operation {
     return nodeWasDown;
   }
 
-  /** Records the type of the request at which the operation failed. */
-  public void markFailedRequest(String type) {
+  /** Records the type of the request at which the operation failed, and whether it got a reply. */
+  public void markFailedRequest(String type, boolean gotReply) {
     failedRequestType = type;
+    failedByReply = gotReply;
   }
 
   /**
@@ -248,13 +249,9 @@ public final class Operation {
     return failure() instanceof RpcException error && error.is(code);
   }
 
-  /**
-   * Returns whether the client gave up waiting for a reply. A node may also reply with the error
-   * code of a timeout, but then the operation ends sooner.
-   */
-  public boolean timedOutAfter(Duration clientTimeout) {
-    return failedWith(ErrorCode.TIMEOUT)
-        && completedAtNanos() - invokedAtNanos() >= clientTimeout.toNanos();
+  /** Returns whether the client gave up waiting. A reply with the code of a timeout is a reply. */
+  public boolean timedOut() {
+    return failedWith(ErrorCode.TIMEOUT) && !failedByReply;
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.glomers.history;
 
-import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.support.text.Phrases;
@@ -52,8 +51,7 @@ public final class OperationText {
     if (!(operation.failure() instanceof RpcException error)) {
       return "%s sent an invalid reply to %s (%s)".formatted(node, request, reason);
     }
-    if (error.is(ErrorCode.TIMEOUT)) {
-      // The wording fits both cases: the client gave up, or the node replied with a timeout error.
+    if (operation.timedOut()) {
       long millis = (operation.completedAtNanos() - operation.invokedAtNanos()) / NANOS_PER_MILLI;
       return "%s timed out on %s after %d ms".formatted(node, request, millis);
     }

@@ -31,6 +31,10 @@ class FailedRequestsTest {
 
   /** Returns the caveats of a node that refuses the values that leave a remainder by 5. */
   private List<String> caveatsIfRefusing(int remainder) throws IOException {
+    return caveatsIfFailing(remainder, ErrorCode.TEMPORARILY_UNAVAILABLE);
+  }
+
+  private List<String> caveatsIfFailing(int remainder, ErrorCode code) throws IOException {
     NodeFactory nodes =
         node ->
             (cluster, on) -> {
@@ -41,7 +45,7 @@ class FailedRequestsTest {
                   Broadcast.class,
                   request -> {
                     if (request.message() % 5 == remainder) {
-                      throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "busy");
+                      throw new RpcException(code, "busy");
                     }
                     values.add(request.message());
                     return new BroadcastOk();
@@ -56,6 +60,14 @@ class FailedRequestsTest {
         .singleElement()
         .asString()
         .matches("without any fault, (1|20).*% of the broadcast requests failed;.* 11 .*busy.*");
+  }
+
+  @Test
+  void replyWithTheCodeOfATimeoutIsNotCalledATimeout() throws IOException {
+    assertThat(caveatsIfFailing(4, ErrorCode.TIMEOUT))
+        .singleElement()
+        .asString()
+        .endsWith("with error 0 (busy)");
   }
 
   @Test

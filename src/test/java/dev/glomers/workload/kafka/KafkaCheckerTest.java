@@ -382,7 +382,8 @@ class KafkaCheckerTest {
     if (first.equals("uncommitted")) {
       receivePollReply(process, tokens.subList(1, tokens.size()));
       history.refuse(process, new Poll(), ErrorCode.TEMPORARILY_UNAVAILABLE);
-      operation(history.history().operations().size() - 1).markFailedRequest("commit_offsets");
+      operation(history.history().operations().size() - 1)
+          .markFailedRequest("commit_offsets", /* gotReply= */ false);
       return;
     }
     String argument = first.substring(1);

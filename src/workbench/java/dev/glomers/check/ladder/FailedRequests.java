@@ -35,7 +35,7 @@ final class FailedRequests {
       totalsByType.merge(operation.name(), 1, Integer::sum);
       if (operation.failure() instanceof RpcException
           && !operation.isCrash()
-          && !operation.timedOutAfter(workload.timeout())
+          && !operation.timedOut()
           && !workload.isRegularFailure(operation)) {
         failuresByType.computeIfAbsent(operation.name(), type -> new ArrayList<>()).add(operation);
       }

@@ -12,7 +12,6 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.nodes.Interference;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
@@ -237,7 +236,7 @@ final class TrialRunner implements AutoCloseable {
       Trial trial, Run run, UnansweredRequests unanswered, Predicate<Operation> isRelevant) {
     List<String> failedTypes =
         run.history().orElseThrow().operations().stream()
-            .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
+            .filter(Operation::timedOut)
             .filter(isRelevant)
             .map(Operation::failedRequestType)
             .toList();

@@ -96,7 +96,7 @@ public final class JepsenHistory {
   private static @Nullable Object errorValue(Operation operation) {
     Throwable failure = operation.failure();
     if (failure instanceof RpcException rpc) {
-      if (rpc.is(ErrorCode.TIMEOUT)) {
+      if (operation.timedOut()) {
         return newKeyword("net-timeout");
       }
       Keyword errorName =

@@ -186,7 +186,7 @@ public final class RunChecker {
     figures.putAll(liveness.figures());
     // A node that is cut off from the quorum cannot avoid timeouts.
     if (!Workloads.of(test).has(Trait.NEEDS_QUORUM)) {
-      figures.putAll(Timeouts.toFigures(clients.history(), clients.workload()));
+      figures.putAll(Timeouts.toFigures(clients.history()));
     }
     InvariantChecker invariants = world.invariantChecker();
     if (invariants.checkCount() > 0) {

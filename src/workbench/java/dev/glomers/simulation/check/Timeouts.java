@@ -4,12 +4,8 @@ import dev.glomers.history.Anomaly;
 import dev.glomers.history.Evidence;
 import dev.glomers.history.History;
 import dev.glomers.history.Operation;
-import dev.glomers.protocol.ErrorCode;
-import dev.glomers.workload.Workload;
 import dev.glomers.workload.evidence.CommonAnomalies;
 import dev.glomers.workload.evidence.FailedOperation;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,11 +23,8 @@ public final class Timeouts {
   private Timeouts() {}
 
   /** Returns the {@link #FIGURE} of a history, or no figure if no request timed out. */
-  static Map<String, Number> toFigures(History history, Workload workload) {
-    long count =
-        failuresAtRunningNodes(history)
-            .filter(operation -> operation.timedOutAfter(workload.timeout()))
-            .count();
+  static Map<String, Number> toFigures(History history) {
+    long count = timeoutsAtRunningNodes(history).count();
     return count == 0 ? Map.of() : Map.of(FIGURE, count);
   }
 
@@ -41,24 +34,16 @@ public final class Timeouts {
     if (count == null) {
       return Optional.empty();
     }
-    // A node's own reply with the code of a timeout arrives sooner than any client gives up.
-    Operation example =
-        failuresAtRunningNodes(history)
-            .max(Comparator.comparingLong(Timeouts::wholeSecondsOf))
-            .orElseThrow();
+    Operation example = timeoutsAtRunningNodes(history).findFirst().orElseThrow();
     Evidence evidence =
         new FailedOperation.TimedOut(count.intValue(), history.operations().size(), example);
     return Optional.of(CommonAnomalies.TIMEOUTS.toAnomaly(evidence));
   }
 
-  private static Stream<Operation> failuresAtRunningNodes(History history) {
+  private static Stream<Operation> timeoutsAtRunningNodes(History history) {
     return history.operations().stream()
-        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.wasNodeDown())
+        .filter(operation -> operation.timedOut() && !operation.wasNodeDown())
         // A probe is retried after a timeout only if our own load may have caused it.
         .filter(operation -> !operation.wasRetried());
-  }
-
-  private static long wholeSecondsOf(Operation operation) {
-    return Duration.ofNanos(operation.completedAtNanos() - operation.invokedAtNanos()).toSeconds();
   }
 }

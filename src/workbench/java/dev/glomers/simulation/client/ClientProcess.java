@@ -58,7 +58,7 @@ final class ClientProcess {
         .whenComplete(
             (result, failure) -> {
               if (failure != null && !operation.isCrash()) {
-                operation.markFailedRequest(connection.lastRequestType());
+                operation.markFailedRequest(connection.lastRequestType(), connection.gotReply());
               }
               recordCompletion(operation, result, failure);
               onCompletion.accept(operation);

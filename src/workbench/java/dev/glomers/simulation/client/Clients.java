@@ -285,7 +285,7 @@ public final class Clients {
     return operation.failure() instanceof RpcException
         && !operation.isCrash()
         && !workload.isRegularFailure(operation)
-        && !operation.timedOutAfter(workload.timeout());
+        && !operation.timedOut();
   }
 
   private ClientProcess openProcess(int process, String node) {
@@ -387,7 +387,7 @@ public final class Clients {
 
     /** Schedules a retry of a completed final operation or probe, or else the one that follows. */
     private void scheduleClosingOperationAfter(Operation completed) {
-      if (phase == Phase.PROBE && completed.timedOutAfter(workload.timeout())) {
+      if (phase == Phase.PROBE && completed.timedOut()) {
         if (wasExcused) {
           // The probe ran alone, so the run is invalid, and further timeouts would only cost time.
           stop();

@@ -46,6 +46,7 @@ public final class ClientConnection implements Connection {
   private @Nullable Call<?> lastCall;
 
   private boolean awaitingReply;
+  private boolean gotReply;
 
   /** Whether any request on this connection has timed out. */
   private boolean timedOut;
@@ -109,6 +110,7 @@ public final class ClientConnection implements Connection {
     ScheduledEvent timeoutEvent = world.clock().after(timeout.toNanos(), () -> timeOut(result));
     lastCall = new Call<>(body, replyType, parser, result, timeoutEvent);
     awaitingReply = true;
+    gotReply = false;
     lastMsgId++;
     world.network().send(id, node, Packet.encodeLine(writer, id, node, lastMsgId, null, body));
     return result;
@@ -117,6 +119,11 @@ public final class ClientConnection implements Connection {
   /** Returns the message type of the most recent request, or "" if there has been none. */
   public String lastRequestType() {
     return lastCall == null ? "" : MessageType.of(lastCall.request.getClass());
+  }
+
+  /** Returns whether the most recent request got a reply in time. */
+  public boolean gotReply() {
+    return gotReply;
   }
 
   boolean hasTimedOut() {
@@ -152,6 +159,7 @@ public final class ClientConnection implements Connection {
     Message message = packet.message();
     if (message.inReplyTo() != null && message.inReplyTo() == lastMsgId) {
       awaitingReply = false;
+      gotReply = true;
       call.timeoutEvent.cancel();
       call.complete(message);
     }
