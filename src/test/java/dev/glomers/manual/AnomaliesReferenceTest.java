@@ -141,13 +141,15 @@ class AnomaliesReferenceTest {
   @Test
   void pageListsExactlyTheChecksThatARunCanSkip() throws IOException {
     List<SkippedCheck> checks = new ArrayList<>(List.of(SkippedCheck.Simple.values()));
-    checks.add(new SkippedCheck.Text(SkippedCheck.Text.REAL_VERDICT));
+    checks.add(new SkippedCheck.Text("the verdict of real processes", true));
     checks.add(new SkippedCheck.EndedEarly(1));
     checks.add(new SkippedCheck.MachineOverloaded(1));
     checks.add(new SkippedCheck.NoSuccess("", SkippedCheck.Excuse.FAULTS));
     checks.add(new SkippedCheck.SearchTooLarge(1, 1, ""));
     assertThat(SkippedCheck.class.getPermittedSubclasses())
         .as("this test needs a sample of each type of skipped check")
+        // Only a failed run has a doubt, and its report states the doubt as a sentence.
+        .filteredOn(type -> type != SkippedCheck.Doubt.class)
         .allMatch(type -> checks.stream().anyMatch(type::isInstance));
 
     Set<String> names =

@@ -1,9 +1,5 @@
 package dev.glomers.history;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A check that could not be made in a run, with the reason. A skipped check does not make the run
@@ -17,13 +13,9 @@ public sealed interface SkippedCheck {
    */
   String description();
 
-  /**
-   * Returns a key that groups the checks which one remedy decides, whatever their operation or key:
-   * the first advice, such as {@code raise --time-limit}, or else the whole description. The key is
-   * taken from the description, because a sweep line stores nothing else.
-   */
+  /** Returns a key that is equal for the checks which one remedy decides. */
   default String remedyKey() {
-    return description().replaceFirst("^(?:never-ok|whether key).*; (\\w+ --\\S+).*", "$1");
+    return description();
   }
 
   /**
@@ -32,16 +24,6 @@ public sealed interface SkippedCheck {
    */
   default boolean leavesVerdictOpen() {
     return false;
-  }
-
-  /** Restores a skipped check from its description, as a sweep line stores it. */
-  static SkippedCheck ofDescription(String description) {
-    for (Simple known : Simple.values()) {
-      if (known.description().equals(description)) {
-        return known;
-      }
-    }
-    return EndedEarly.parse(description).orElseGet(() -> new Text(description));
   }
 
   /** The skipped checks that need no further data. */
@@ -78,9 +60,6 @@ public sealed interface SkippedCheck {
 
   /** The clients stopped at some time before the end, because the run was certain to be invalid. */
   record EndedEarly(long timeMillis) implements SkippedCheck {
-    private static final Pattern TIME =
-        Pattern.compile("ended early, because it was certain to fail at (\\d{1,9})[.,](\\d{3}) s");
-
     @Override
     public String description() {
       return ("the rest of the run: the test ended early, because it was certain to fail at %.3f s"
@@ -91,13 +70,6 @@ public sealed interface SkippedCheck {
     @Override
     public boolean leavesVerdictOpen() {
       return true;
-    }
-
-    private static Optional<SkippedCheck> parse(String description) {
-      Matcher time = TIME.matcher(description);
-      return time.find()
-          ? Optional.of(new EndedEarly(Long.parseLong(time.group(1) + time.group(2))))
-          : Optional.empty();
     }
   }
 
@@ -126,6 +98,11 @@ public sealed interface SkippedCheck {
     public String description() {
       return "never-ok: no %s succeeded, %s".formatted(operation, excuse.description);
     }
+
+    @Override
+    public String remedyKey() {
+      return excuse.option;
+    }
   }
 
   /** The search for a linearization of one key gave up at a limit on its size. */
@@ -140,26 +117,26 @@ public sealed interface SkippedCheck {
       return "whether key %d is linearizable: more than %d %s; lower --node-count"
           .formatted(key, limit, limitedQuantity);
     }
-  }
-
-  /** A skipped check that was read from a file, or that a user's program has supplied. */
-  record Text(String description) implements SkippedCheck {
-    /** The name of the check that is skipped if the simulator runs a bean differently. */
-    public static final String REAL_VERDICT = "the verdict of real processes";
-
-    /** The stored form has only these names to tell the kinds apart, so they must never change. */
-    private static final List<String> NAMES_OF_OPEN_CHECKS =
-        List.of(
-            "never-ok",
-            "went-back",
-            "whether key",
-            "the history",
-            "the rest of the run",
-            REAL_VERDICT);
 
     @Override
-    public boolean leavesVerdictOpen() {
-      return NAMES_OF_OPEN_CHECKS.stream().anyMatch(description::startsWith);
+    public String remedyKey() {
+      return "--node-count";
+    }
+  }
+
+  /** The simulator may have caused the failure of a run. The cause is a clause. */
+  record Doubt(String cause) implements SkippedCheck {
+    @Override
+    public String description() {
+      return "whether the simulator has caused the failure: " + cause;
+    }
+  }
+
+  /** A skipped check that was read from a file, or that describes a construct of a user's bean. */
+  record Text(String description, boolean leavesVerdictOpen, String remedyKey)
+      implements SkippedCheck {
+    public Text(String description, boolean leavesVerdictOpen) {
+      this(description, leavesVerdictOpen, description);
     }
   }
 
@@ -168,16 +145,19 @@ public sealed interface SkippedCheck {
    * lower {@code --nemesis-interval} is no remedy, because a short outage still loses a request.
    */
   enum Excuse {
-    NODE_DOWN("because each went to a killed or paused node; raise --time-limit"),
-    FAULTS("perhaps because of the faults; raise --time-limit"),
-    SLOW_NETWORK("perhaps because the network is too slow; lower --latency"),
-    SHORT_TEST("perhaps because the test has too few operations; raise --time-limit or --rate"),
-    NEVER_HEALED("perhaps because the faults never ended for that node; use --heal all");
+    NODE_DOWN("because each went to a killed or paused node; raise %s", "--time-limit"),
+    FAULTS("perhaps because of the faults; raise %s", "--time-limit"),
+    SLOW_NETWORK("perhaps because the network is too slow; lower %s", "--latency"),
+    SHORT_TEST(
+        "perhaps because the test has too few operations; raise %s or --rate", "--time-limit"),
+    NEVER_HEALED("perhaps because the faults never ended for that node; use %s all", "--heal");
 
     private final String description;
+    private final String option;
 
-    Excuse(String description) {
-      this.description = description;
+    Excuse(String template, String option) {
+      this.description = template.formatted(option);
+      this.option = option;
     }
   }
 }

@@ -39,9 +39,10 @@ record Caveats(List<Caveat> all) {
     for (Caveat caveat : all) {
       String check =
           caveat.withholdsVerdict()
-              ? SkippedCheck.Text.REAL_VERDICT + " (run glomers test for it)"
+              ? "the verdict of real processes (run glomers test for it)"
               : "whether real processes behave the same";
-      skipped.add(new SkippedCheck.Text(check + ": " + caveat.description()));
+      skipped.add(
+          new SkippedCheck.Text(check + ": " + caveat.description(), caveat.withholdsVerdict()));
     }
     skipped.addAll(run.skippedChecks());
     return new Run(

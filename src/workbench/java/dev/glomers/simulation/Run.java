@@ -73,9 +73,6 @@ public record Run(
     Optional<History> history,
     Optional<Plan> plan,
     MaelstromVerdict maelstrom) {
-  /** Begins the skipped check that holds the {@link #doubt}. Sweep lines store these words. */
-  private static final String DOUBT = "whether the simulator has caused the failure: ";
-
   /** Returns the descriptions of the {@link #skippedChecks}. */
   public List<String> unchecked() {
     return skippedChecks.stream().map(SkippedCheck::description).toList();
@@ -105,10 +102,12 @@ public record Run(
 
   /** Returns a clause that says why the simulator may have caused this run's failure, if it may. */
   public Optional<String> doubt() {
-    return unchecked().stream()
-        .filter(check -> check.startsWith(DOUBT))
-        .map(check -> check.substring(DOUBT.length()))
-        .findFirst();
+    for (SkippedCheck check : skippedChecks) {
+      if (check instanceof SkippedCheck.Doubt doubt) {
+        return Optional.of(doubt.cause());
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -199,7 +198,7 @@ public record Run(
 
   Run withDoubt(String doubt) {
     List<SkippedCheck> skipped = new ArrayList<>(skippedChecks);
-    skipped.add(new SkippedCheck.Text(DOUBT + doubt));
+    skipped.add(new SkippedCheck.Doubt(doubt));
     return copyWith(anomalies, List.copyOf(skipped), history, plan);
   }
 

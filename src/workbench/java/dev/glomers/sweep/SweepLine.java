@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.history.Anomaly;
 import dev.glomers.history.Latency;
 import dev.glomers.history.MaelstromVerdict;
-import dev.glomers.history.SkippedCheck;
 import dev.glomers.simulation.Run;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.SavedModule;
@@ -176,7 +175,7 @@ public record SweepLine(
     return new Run(
         seed,
         anomalies.stream().map(stored -> AnomalyKinds.withBasis(workload, stored)).toList(),
-        skippedChecks.stream().map(SkippedCheck::ofDescription).toList(),
+        skippedChecks.stream().map(StoredSkippedChecks::parse).toList(),
         figures,
         Optional.ofNullable(latencyNs),
         operations,

@@ -47,4 +47,7 @@ public interface HandlerListener {
    *     reports
    */
   void beforeReply(Message request, Object result, @Nullable Throwable site);
+
+  /** Reports that the reply to a request was ready, but had missed its {@link ReplyDeadline}. */
+  void onReplyWithheld(Message request);
 }

@@ -383,6 +383,9 @@ public final class Node {
     }
     ReplyDeadline deadline = isClient(sender) ? deadlineOf(request) : null;
     if (deadline != null && deadline.withholdIfLate(messenger.scheduler().now())) {
+      if (listener != null) {
+        listener.onReplyWithheld(message);
+      }
       return;
     }
     if (listener != null) {

@@ -129,7 +129,7 @@ class SequenceDiagramTest {
     return new Explanation(
         new Headline("lost", false, text, List.of(text), text),
         rows,
-        List.of(new Fact(Fact.Kind.OVERWRITE, text, List.of(), List.of(), List.of(text))),
+        List.of(new Fact(Fact.Kind.OVERWRITE, text, List.of(), List.of(), List.of(text), "")),
         List.of(new Wait(text, List.of(LINE))),
         List.of(text),
         List.of(new CitedLine(LINE, text)),

@@ -22,7 +22,7 @@ class ExplanationPrinterTest {
             new Row.Message(
                 0, 0, "c1", "n0", "add", "NO REPLY", true, false, List.of(), List.of(), List.of()),
             new Row.Message(0, 1, "n0", "n1", label, "", true, true, stack, List.of(1), List.of()));
-    Fact fact = new Fact(Fact.Kind.UNANSWERED, "A fact.", List.of(1L), List.of(), List.of());
+    Fact fact = new Fact(Fact.Kind.UNANSWERED, "A fact.", List.of(1L), List.of(), List.of(), "");
     return new ExplanationPrinter(new Layout(50))
         .body(
             new Explanation(

@@ -47,7 +47,7 @@ final class BeanExceptions {
     List<String> sentences = new ArrayList<>();
     tallies.forEach(
         (place, tally) -> {
-          if (facts.stream().noneMatch(fact -> quotes(fact, tally.first()))) {
+          if (facts.stream().noneMatch(fact -> fact.exceptionPlace().equals(place))) {
             String verb =
                 failures.containsKey(place) ? "failed" : countsAll ? "threw" : "threw at least";
             sentences.add("a %s %s %s".formatted(tally.source(), verb, describe(tally)));
@@ -61,11 +61,5 @@ final class BeanExceptions {
     String times = tally.count() == 1 ? "once" : "%,d times".formatted(tally.count());
     String line = first.frames().isEmpty() ? "" : " " + first.frames().get(0);
     return times + line + ": " + first.text();
-  }
-
-  private static boolean quotes(Fact fact, LogEntry failure) {
-    return failure.frames().isEmpty()
-        ? fact.sentence().endsWith(failure.text())
-        : fact.quotation().indexOf(failure.frames().get(0)) == 0;
   }
 }

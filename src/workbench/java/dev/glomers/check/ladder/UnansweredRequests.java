@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class UnansweredRequests implements Trace {
   private final List<Packet> packets = new ArrayList<>();
-  private final StringBuilder logOfWithheldReplies = new StringBuilder();
+  private final List<Message> requestsWithWithheldReply = new ArrayList<>();
   private boolean isRecording;
   private boolean wasNodeSilenced;
 
@@ -30,12 +30,10 @@ final class UnansweredRequests implements Trace {
     }
   }
 
-  /** A bean sends no late reply. Its {@code ReplyDeadline} logs the request instead. */
+  /** A bean sends no late reply, but its request was only slow. */
   @Override
-  public void logged(long timeNanos, String node, String line) {
-    if (line.contains("withheld a reply")) {
-      logOfWithheldReplies.append(line);
-    }
+  public void withheldReply(Message request) {
+    requestsWithWithheldReply.add(request);
   }
 
   /** A program's late reply can silence its node, after which no missing reply proves anything. */
@@ -54,7 +52,8 @@ final class UnansweredRequests implements Trace {
         open.remove(packet.dest() + " " + packet.message().inReplyTo());
       }
     }
-    open.values().removeIf(request -> logOfWithheldReplies.indexOf(request.excerpt()) >= 0);
+    requestsWithWithheldReply.forEach(
+        request -> open.remove(request.src() + " " + request.msgId()));
     return !wasNodeSilenced && open.values().stream().map(Message::type).anyMatch(types::contains);
   }
 }

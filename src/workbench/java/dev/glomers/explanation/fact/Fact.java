@@ -1,6 +1,7 @@
 package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.Transcript.LogEntry;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,13 +11,15 @@ import java.util.stream.Stream;
  * @param messageIds the IDs of the messages that the sentence speaks of
  * @param contextIds the IDs of further messages that a reader needs in order to confirm it
  * @param quotation lines that a node wrote, such as a stack trace; usually empty
+ * @param exceptionPlace the {@link LogEntry#place} of the exception that the fact quotes, or ""
  */
 public record Fact(
     Kind kind,
     String sentence,
     List<Long> messageIds,
     List<Long> contextIds,
-    List<String> quotation) {
+    List<String> quotation,
+    String exceptionPlace) {
 
   /** The kinds of facts, in the order in which they are listed and are considered for the hint. */
   public enum Kind {
@@ -88,15 +91,16 @@ public record Fact(
         sentence,
         idsOf(Stream.concat(Stream.of(first), Stream.of(others)).toList()),
         List.of(),
-        List.of());
+        List.of(),
+        "");
   }
 
   Fact withContext(List<RecordedMessage> context) {
-    return new Fact(kind, sentence, messageIds, idsOf(context), quotation);
+    return new Fact(kind, sentence, messageIds, idsOf(context), quotation, exceptionPlace);
   }
 
-  Fact quoting(List<String> lines) {
-    return new Fact(kind, sentence, messageIds, contextIds, lines);
+  Fact quoting(LogEntry exception) {
+    return new Fact(kind, sentence, messageIds, contextIds, exception.frames(), exception.place());
   }
 
   private static List<Long> idsOf(List<RecordedMessage> messages) {

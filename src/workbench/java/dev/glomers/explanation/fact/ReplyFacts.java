@@ -105,7 +105,7 @@ final class ReplyFacts {
                     (RecordedMessage message) -> message.reply().isEmpty() || message.wasRefused())
                 .thenComparingLong(RecordedMessage::arrivedNanos)
                 .thenComparingLong(RecordedMessage::id))
-        .map(last -> Fact.of(kind, sentence, last).quoting(error.frames()));
+        .map(last -> Fact.of(kind, sentence, last).quoting(error));
   }
 
   /** Finds a reply of a node that answers no request, while some request stays unanswered. */

@@ -2,6 +2,7 @@ package dev.glomers.simulation.network;
 
 import dev.glomers.history.Operation;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.Message;
 import dev.glomers.runtime.host.Node;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -221,6 +222,9 @@ public interface Trace {
    * the run has ended, and each has the time at which its line was read.
    */
   default void keptStderr(long timeNanos, String node, String line) {}
+
+  /** Reports that a bean has discarded its reply, because the client may have timed out. */
+  default void withheldReply(Message request) {}
 
   /** Reports a log line from a node or a service, or from the simulator about a node. */
   default void logged(long timeNanos, String node, String line) {}

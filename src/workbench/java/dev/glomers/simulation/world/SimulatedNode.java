@@ -450,6 +450,11 @@ public final class SimulatedNode extends ServerNode {
     }
 
     @Override
+    public void onReplyWithheld(Message request) {
+      world.trace().withheldReply(request);
+    }
+
+    @Override
     public void recordSendReason(String reason) {
       if (isOnEventLoop()) {
         world.trace().because(reason);
