@@ -1,6 +1,5 @@
 package dev.glomers.history;
 
-
 /**
  * A check that could not be made in a run, with the reason. A skipped check does not make the run
  * invalid, but some {@linkplain #leavesVerdictOpen make it inconclusive}. Reports list each as "not

@@ -306,6 +306,12 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       return with(option, option.parse(text));
     }
 
+    /** Unsets an option that has no default. */
+    public Builder without(TestOption<?> option) {
+      values.remove(option);
+      return this;
+    }
+
     /** Sets the number of nodes. If the test names enough nodes, the first of these remain. */
     public Builder nodeCount(int value) {
       if (values.get(TestOption.NODES) instanceof List<?> names

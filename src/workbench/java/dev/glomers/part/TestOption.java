@@ -327,6 +327,16 @@ public record TestOption<T>(
           "Send each value of the lin-kv and txn-list-append workloads as a string: its number,"
               + " followed by this many spaces.");
 
+  public static final TestOption<Integer> ASSIGN_EVERY =
+      declare(
+          "assign-every",
+          "<n>",
+          INTEGER,
+          null,
+          POSITIVE,
+          "Make one in this many operations of the kafka workload an assignment, which lists"
+              + " committed offsets. Maelstrom makes one in 64.");
+
   public static final TestOption<List<String>> FAULTS =
       declare(
           "faults",
@@ -440,6 +450,7 @@ public record TestOption<T>(
         STARTUP,
         BURST,
         PADDING,
+        ASSIGN_EVERY,
         FAULTS,
         OPERATIONS);
   }

@@ -3,6 +3,7 @@ package dev.glomers.check.ladder;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.workload.catalog.Trait;
 import dev.glomers.workload.catalog.Workloads;
@@ -31,6 +32,11 @@ final class HarderTests {
   private static final int CROWD_PER_NODE = 16;
 
   private static final double CROWD_RATE = 1000;
+
+  private static final int CONSUMERS_PER_NODE = 8;
+
+  /** A log of this length stays in use until all consumers are polling it. */
+  private static final int SHARED_LOG_LENGTH = 128;
 
   /** Interleaving makes requests overlap by itself, so it needs no higher rate than this. */
   private static final double MIN_BUSY_RATE = 200;
@@ -154,6 +160,9 @@ final class HarderTests {
             .nemesis(
                 harder.test().nemesis().stream().filter(Fault.INTERLEAVING.id()::equals).toList())
             .concurrency(brief.concurrency())
+            .keyCount(brief.get(TestOption.KEY_COUNT))
+            .maxWritesPerKey(brief.get(TestOption.MAX_WRITES_PER_KEY))
+            .without(TestOption.ASSIGN_EVERY)
             .rate(Math.min(harder.test().rate(), official.rate()))
             .build();
     return Trial.small(test, harder.seed());
@@ -162,6 +171,9 @@ final class HarderTests {
   private OfficialTest withMoreClients(Transcript transcript) {
     OfficialTest delayed = ladder.isSimulated() ? OfficialRun.withPipeDelays(brief) : brief;
     OfficialTest.Builder test = delayed.but().concurrency(BUSY_CLIENTS_PER_NODE + "n");
+    if (brief.workload().equals("kafka")) {
+      makeCommitsRace(test);
+    }
     if (!ladder.canBePreempted()) {
       // Requests go to the nodes in turn, so they overlap only at a high rate.
       double rate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / brief.nodeCount()));
@@ -177,6 +189,19 @@ final class HarderTests {
         .rate(CROWD_RATE)
         .timeLimit(Math.max(1, FAULT_SECONDS / brief.nodeCount()))
         .build();
+  }
+
+  /**
+   * Lets many consumers share one log, so that a lower commit often arrives after a higher one, or
+   * together with it. The next commit repairs an overwritten offset within milliseconds, so every
+   * second operation lists the committed offsets.
+   */
+  private static void makeCommitsRace(OfficialTest.Builder test) {
+    test.concurrency(CONSUMERS_PER_NODE + "n")
+        .keyCount(1)
+        .maxWritesPerKey(SHARED_LOG_LENGTH)
+        .with(TestOption.ASSIGN_EVERY, 2)
+        .with(TestOption.JITTER, OfficialRun.PIPE_JITTER_MILLIS);
   }
 
   /** A command can lower the part's availability to 0, but it cannot remove the option. */

@@ -159,8 +159,8 @@ final class TrialRunner implements AutoCloseable {
    * @throws UserError if the run allows no verdict
    */
   Outcome run(Trial trial, Trace listener) throws IOException {
-    // Real processes get too few runs to show by chance what a search finds in the simulator, such
-    // as the commit of a lower Kafka offset, which Maelstrom's clients send only in a race.
+    // On a slow machine, real processes make too few commits for a race, so a probe commits a lower
+    // Kafka offset on purpose.
     Outcome outcome =
         run(
             trial,

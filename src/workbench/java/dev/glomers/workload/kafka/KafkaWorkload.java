@@ -6,6 +6,7 @@ import dev.glomers.history.History;
 import dev.glomers.history.JepsenForm;
 import dev.glomers.history.MaelstromVerdict;
 import dev.glomers.history.Outcome;
+import dev.glomers.part.TestOption;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
@@ -38,7 +39,7 @@ public final class KafkaWorkload implements Workload {
   private static final Keyword SEND = newKeyword("send");
   private static final Keyword POLL = newKeyword("poll");
 
-  /** On average, one in this many operations is an {@link Assign}. */
+  /** Under Maelstrom, one in this many operations is an {@link Assign}, on average. */
   private static final int OPERATIONS_PER_ASSIGN = 64;
 
   /** On average, one in this many assignments includes all keys that have unpolled messages. */
@@ -176,7 +177,8 @@ public final class KafkaWorkload implements Workload {
       return new Crash();
     }
     KeyPool.Access access = nextAccess;
-    if (context.random().nextInt(OPERATIONS_PER_ASSIGN) == 0) {
+    int perAssign = context.test().find(TestOption.ASSIGN_EVERY).orElse(OPERATIONS_PER_ASSIGN);
+    if (context.random().nextInt(perAssign) == 0) {
       return drawAssignment(access.key());
     }
     nextAccess = keyPool.next();
