@@ -82,7 +82,7 @@ class RealProcessCheckIT {
   @Test
   void lossIsShownOnlyAfterTheFullRecovery() throws Exception {
     assertThat(check3c("pass", 1))
-        .containsSubsequence("not recovered after 1 s", "3c-broadcast FAILED")
+        .containsSubsequence("a run with 1 s to recover", "3c-broadcast FAILED")
         .contains("DROPPED")
         .doesNotContain("Provisional");
   }
@@ -90,7 +90,7 @@ class RealProcessCheckIT {
   @Test
   void nodeThatRepairsOnlyEveryEightSecondsPasses() throws Exception {
     assertThat(check3c("node.every(8, repair)", 0))
-        .containsSubsequence("not recovered after 1 s", "3c-broadcast passed")
+        .containsSubsequence("a run with 1 s to recover", "3c-broadcast passed")
         .doesNotContain("Provisional", "DROPPED");
   }
 

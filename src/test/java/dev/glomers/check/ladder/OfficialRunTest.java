@@ -121,7 +121,7 @@ class OfficialRunTest {
     assertThat(result)
         .isInstanceOfSatisfying(
             PartResult.Passed.class,
-            pass -> assertThat(pass.caveats()).anyMatch(each -> each.contains("to catch up")));
+            pass -> assertThat(pass.caveats()).anyMatch(each -> each.endsWith("to catch up")));
   }
 
   @Test
@@ -155,7 +155,7 @@ class OfficialRunTest {
       PartResult result = FactoryNodes.climb(part, real, schedule, explainer);
 
       assertThat(FactoryNodes.labelOf(result)).isEqualTo("WEAK");
-      assertThat(FactoryNodes.summaryOf(result)).contains("no other run", "slow to catch up");
+      assertThat(FactoryNodes.summaryOf(result)).contains("no other run");
     }
   }
 

@@ -28,7 +28,7 @@ class PollingGuardTest {
   void nodesThatPollEveryMillisecondAreNotSimulated() {
     assertThatThrownBy(() -> runWithTicker(5, "1ms"))
         .isInstanceOf(CannotSimulateException.class)
-        .hasMessageContaining("instead of polling");
+        .hasMessageContaining("a ticker with a longer period");
   }
 
   @Test

@@ -92,7 +92,7 @@ class RepetitionsTest {
         check(run -> isOfficial(run) && !run.isAlone() ? LOSES_A_VALUE_WHILE_LATE : CORRECT);
 
     assertThat(labelOf(result)).isEqualTo("WEAK");
-    assertThat(summaryOf(result)).startsWith("the official test").contains("rare bug");
+    assertThat(summaryOf(result)).startsWith("the official test").endsWith("has confirmed");
     Finding finding = result.finding().orElseThrow();
     assertThat(finding.kind()).isIn("lost", "missing");
     Path files = finding.runFiles().orElseThrow();
@@ -162,7 +162,8 @@ class RepetitionsTest {
   @Test
   void symptomThatTheRecoveryMayCureGetsOneLineAndNoTrace() throws IOException {
     assertThat(evidenceOfShortRuns(LOSES_A_VALUE))
-        .containsExactly("3b-broadcast: the nodes have not recovered after 1 s, so they get 10 s.");
+        .containsExactly(
+            "3b-broadcast: a run with 1 s to recover has failed, so it is repeated with 10 s.");
   }
 
   @Test

@@ -407,7 +407,7 @@ public final class LadderClimb {
       // The second run has continued the first one, and so proves that its data was only late.
       unconfirmedRuns.confirm(outcome);
       result.noteCaveat(
-          "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
+          "after a long partition, the nodes need more than %.0f s to catch up"
               .formatted(trial.test().get(TestOption.RECOVERY)));
     } else {
       unconfirmedRuns.add(outcome); // Real processes may have passed the second run by luck.

@@ -99,7 +99,7 @@ final class OverlappingSchedule implements TrialSchedule {
         && !alone.hasFailed()
         && !isKeptForReport) {
       Notice.print(
-          "%s had the anomaly %s beside other tests, but not alone. Unless the machine was too busy, the node has a rare bug, which --search may find again."
+          "%s had the anomaly %s beside other tests, but not alone. If the cause is a rare bug, --search may find it again."
               .formatted(trial.description(), outcome.run().gravestAnomaly().kind()));
     }
     return alone;

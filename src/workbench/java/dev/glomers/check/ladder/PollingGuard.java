@@ -28,8 +28,8 @@ final class PollingGuard implements Trace {
     if (++wakeUpsInSecond > MAX_IDLE_WAKE_UPS_PER_SECOND) {
       throw new CannotSimulateException(
           ("the nodes woke up more than %,d times in one second without receiving or sending"
-                  + " anything, which is too slow to simulate. Wait on a channel or sleep for"
-                  + " longer, instead of polling.")
+                  + " anything, which is too slow to simulate. A longer sleep, or a"
+                  + " ticker with a longer period, avoids this.")
               .formatted(MAX_IDLE_WAKE_UPS_PER_SECOND));
     }
   }

@@ -51,7 +51,7 @@ public final class ProvisionalEvidence {
     } else if (!hasShownWait && !ShortRun.isCertainFailure(shortRun)) {
       hasShownWait = true;
       print(
-          "%s: the nodes have not recovered after %d s, so they get %.0f s."
+          "%s: a run with %d s to recover has failed, so it is repeated with %.0f s."
               .formatted(
                   part,
                   ShortRun.RECOVERY.toSeconds(),

@@ -8,7 +8,6 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
-import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
@@ -118,11 +117,7 @@ final class ResultBuilder {
     Outcome shown = unconfirmed.get(0);
     String summary =
         shown.trial().description()
-            + " had an anomaly that no other run of that test has confirmed. The nodes have a rare bug";
-    if (!runner.isSimulated()
-        && !BusyMachine.isWrongDespiteAnyDelay(shown.run().gravestAnomaly(), shown.run())) {
-      summary += ", unless they were only slow to catch up or the machine was too busy";
-    }
+            + " had an anomaly that no other run of that test has confirmed";
     Finding finding = explainer.explain(shown, summary);
     // A report of several parts explains no weakness, and the next check will hardly repeat it.
     finding

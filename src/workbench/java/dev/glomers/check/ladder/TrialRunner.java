@@ -314,7 +314,7 @@ final class TrialRunner implements AutoCloseable {
       }
     }
     throw new CannotSimulateException(
-        "the nodes handled more than %,d messages or timers in one second. If that is not intended, look for a message that is forwarded or retried without end, or for a timer that starts further timers."
+        "the nodes handled more than %,d messages or timers in one second."
             .formatted(stormLimit(trial)));
   }
 

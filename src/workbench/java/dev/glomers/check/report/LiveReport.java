@@ -38,7 +38,7 @@ public record LiveReport(Console out) implements Check.Listener {
     PartStatus status = partInProgress.focus().orElseThrow();
     new CheckReport(out, partInProgress).printExplanation(status, Stty.rows() - LINES_OF_NOTICE);
     String part = Course.numberOf(status.part());
-    out.printParagraph("The earlier parts are tested again, because their inputs have changed.");
+    out.printParagraph("The earlier parts are tested again.");
     out.printCommand(
         "to test only " + part + ":", partInProgress.commandFor(status.part(), List.of()));
   }
