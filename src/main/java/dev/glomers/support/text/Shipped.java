@@ -37,10 +37,10 @@ public final class Shipped {
   public static final List<String> TEST_OPTIONS =
       words(
           """
-          availability burst concurrency consistency-models faults heal jitter key-count latency
-          latency-dist max-txn-length max-writes-per-key nemesis nemesis-interval new-clients
-          no-wrap-around node-count nodes operations padding rate recovery simple-outages stalls
-          startup time-limit topology victims
+          assign-every availability burst concurrency consistency-models faults heal jitter
+          key-count latency latency-dist max-txn-length max-writes-per-key nemesis nemesis-interval
+          new-clients no-wrap-around node-count nodes operations padding rate recovery
+          simple-outages stalls startup time-limit topology victims
           """);
 
   /** All other properties, without the prefix {@code glomers.}. */

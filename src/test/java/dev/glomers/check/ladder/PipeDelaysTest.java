@@ -234,6 +234,19 @@ class PipeDelaysTest {
   }
 
   @Test
+  void requestWhoseReplyABeanHasWithheldIsNotStuck() {
+    UnansweredRequests requests = new UnansweredRequests();
+    String line = "{'src':'c1','dest':'n0','body':{'type':'echo','msg_id':1}}".replace('\'', '"');
+    Packet request = new Packet(0, "c1", "n0", line.getBytes(StandardCharsets.UTF_8), 0);
+    requests.phase(0, Trace.MAIN_PHASE);
+    requests.sent(0, request);
+
+    requests.withheldReply(request.message());
+
+    assertThat(requests.hasAnyOf(List.of("echo"))).isFalse();
+  }
+
+  @Test
   void requestToANodeThatALateReplyHasSilencedIsNotStuck() {
     UnansweredRequests requests = new UnansweredRequests();
     String line = "{'src':'c1','dest':'n0','body':{'type':'echo','msg_id':1}}".replace('\'', '"');

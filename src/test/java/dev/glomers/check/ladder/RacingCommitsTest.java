@@ -38,6 +38,16 @@ class RacingCommitsTest {
     }
   }
 
+  @Test
+  void nodesThatCanBePreemptedGetTheTestBesideTheirTestWithInterleaving() {
+    Ladder ofModules =
+        new Ladder(Parts.find().get("5b"), /* isSimulated= */ true, /* canBePreempted= */ true);
+
+    assertThat(new HarderTests(ofModules).trials(new Transcript()))
+        .contains(trial)
+        .anyMatch(Trial::looksForRace);
+  }
+
   /** The failure of this repetition fails the part, so Maelstrom must be able to cause it. */
   @Test
   void repetitionWithoutHardshipHasTheOfficialKeysAndAssignments() {

@@ -84,12 +84,14 @@ final class HarderTests {
         trials.add(new Trial(TrialKind.ADVISED_FAULTS, description, trial.test(), trial.seed()));
       }
     }
-    trials.addAll(
-        Trial.withSeeds(
-            TrialKind.MORE_CLIENTS,
-            "a test with more clients",
-            withMoreClients(transcript),
-            ladder.seedsBesideSearch(seeds)));
+    for (OfficialTest test : testsWithMoreClients(transcript)) {
+      trials.addAll(
+          Trial.withSeeds(
+              TrialKind.MORE_CLIENTS,
+              "a test with more clients",
+              test,
+              ladder.seedsBesideSearch(seeds)));
+    }
     if (transcript.messages().stream().anyMatch(RecordedMessage::isToService)) {
       // Nodes that wait for a store cannot answer every client in time.
       OfficialTest patient = withoutAvailability(brief);
@@ -168,12 +170,19 @@ final class HarderTests {
     return Trial.small(test, harder.seed());
   }
 
+  private List<OfficialTest> testsWithMoreClients(Transcript transcript) {
+    if (!brief.workload().equals("kafka")) {
+      return List.of(withMoreClients(transcript));
+    }
+    // Interleaving holds back too many requests for commits to race, so it keeps its own test.
+    return ladder.canBePreempted()
+        ? List.of(withMoreClients(transcript), withRacingCommits())
+        : List.of(withRacingCommits());
+  }
+
   private OfficialTest withMoreClients(Transcript transcript) {
     OfficialTest delayed = ladder.isSimulated() ? OfficialRun.withPipeDelays(brief) : brief;
     OfficialTest.Builder test = delayed.but().concurrency(BUSY_CLIENTS_PER_NODE + "n");
-    if (brief.workload().equals("kafka")) {
-      makeCommitsRace(test);
-    }
     if (!ladder.canBePreempted()) {
       // Requests go to the nodes in turn, so they overlap only at a high rate.
       double rate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / brief.nodeCount()));
@@ -196,12 +205,15 @@ final class HarderTests {
    * together with it. The next commit repairs an overwritten offset within milliseconds, so every
    * second operation lists the committed offsets.
    */
-  private static void makeCommitsRace(OfficialTest.Builder test) {
-    test.concurrency(CONSUMERS_PER_NODE + "n")
+  private OfficialTest withRacingCommits() {
+    return OfficialRun.withPipeDelays(brief)
+        .but()
+        .concurrency(CONSUMERS_PER_NODE + "n")
+        .rate(MAX_BUSY_RATE)
         .keyCount(1)
         .maxWritesPerKey(SHARED_LOG_LENGTH)
         .with(TestOption.ASSIGN_EVERY, 2)
-        .with(TestOption.JITTER, OfficialRun.PIPE_JITTER_MILLIS);
+        .build();
   }
 
   /** A command can lower the part's availability to 0, but it cannot remove the option. */
