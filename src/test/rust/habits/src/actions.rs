@@ -101,6 +101,11 @@ impl Node {
             "id-from-file" => {
                 self.use_id_prefix(fs::read_to_string(path).unwrap_or_default().trim())
             }
+            "id-from-mkdir" => {
+                let is_free = |slot: &u32| fs::create_dir(format!("{operand}{slot}")).is_ok();
+                self.use_id_prefix((0..).find(is_free).unwrap())
+            }
+            "id-with-logs" => fs::create_dir_all(path),
             "id-from-random" => self.use_id_prefix(RandomState::new().hash_one(0)),
             _ => panic!("there is no action {action}"),
         }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Edits four functions of Rust's library, if a module has them under their usual names. {@code
+ * Edits five functions of Rust's library, if a module has them under their usual names. {@code
  * adapter.mjs} is the counterpart of these edits.
  */
 final class RustEdits {
@@ -24,8 +24,13 @@ final class RustEdits {
   private static final Pattern PROCESS_ID =
       Pattern.compile("_ZN3std7process2id17h\\w+|_RNvNtCs\\w+_3std7process2id");
 
+  /** Matches the method behind both {@code create_dir} and {@code create_dir_all}. */
+  private static final String CREATE_DIRECTORY =
+      "_(ZN3std2fs|R\\w+_3std2fs\\w+_)10DirBuilder7__?create(17h\\w+)?";
+
   private static final int GETENV_DESCRIPTOR = -1;
   private static final int ENVIRON_DESCRIPTOR = -2;
+  private static final int DIR_BUILDER_DESCRIPTOR = -3;
 
   /** The C string "/tmp", which is the engine's working directory, as a little-endian number. */
   private static final long WORKING_DIRECTORY = 0x706d742fL;
@@ -42,8 +47,10 @@ final class RustEdits {
         .ifPresent(function -> returnProcessId(module, function));
     module.function("chdir").ifPresent(chdir -> enterWorkingDirectory(module, chdir));
     // A run has no verdict if the node has missed one of the user's variables.
-    reportCalls(module, "getenv", GETENV_DESCRIPTOR, LOCAL_GET);
-    reportCalls(module, "__wasilibc_get_environ", ENVIRON_DESCRIPTOR, I32_CONST);
+    reportCalls(module, "getenv", GETENV_DESCRIPTOR, LOCAL_GET, 0);
+    reportCalls(module, "__wasilibc_get_environ", ENVIRON_DESCRIPTOR, I32_CONST, 0);
+    // The first argument is the address of the result, and the second is the builder.
+    reportCalls(module, CREATE_DIRECTORY, DIR_BUILDER_DESCRIPTOR, LOCAL_GET, 1);
   }
 
   /** WASI has no process IDs, so the function would panic. */
@@ -64,17 +71,19 @@ final class RustEdits {
   /**
    * Makes a function report each of its calls to the adapter.
    *
-   * @param argumentOpcode {@code LOCAL_GET} to report the first argument, or {@code I32_CONST} for
-   *     a function without arguments
+   * @param name a regular expression for the name of the function
+   * @param argument the instruction that yields the value to report
    */
-  private static void reportCalls(
-      WasmBinary module, String name, int descriptor, int argumentOpcode) {
+  private static void reportCalls(WasmBinary module, String name, int descriptor, int... argument) {
     List<String> imports = module.imports().stream().map(WasmBinary.Import::name).toList();
     if (imports.contains("fd_write")) {
       ByteOutput report = new ByteOutput().bytes(I32_CONST).signed(descriptor);
-      report.bytes(argumentOpcode, 0, I32_CONST, 0, I32_CONST, 0);
+      report.bytes(argument).bytes(I32_CONST, 0, I32_CONST, 0);
       report.bytes(CALL).unsigned(imports.indexOf("fd_write")).bytes(DROP);
-      module.function(name).ifPresent(function -> function.insert(0, report));
+      Pattern names = Pattern.compile(name);
+      module.functions().stream()
+          .filter(function -> names.matcher(function.name()).matches())
+          .forEach(function -> function.insert(0, report));
     }
   }
 }

@@ -12,6 +12,7 @@ const LIBRARY_CRATE = /^(?:core|std|alloc|__rustc|hashbrown|tokio|(?:serde|futur
 const PROCESS_ID = "glomers.process_id";
 const GETENV_DESCRIPTOR = -1;
 const ENVIRON_DESCRIPTOR = -2;
+const DIR_BUILDER_DESCRIPTOR = -3;
 
 /** The number of process IDs on Linux. */
 const MAX_PROCESS_ID = 1 << 22;
@@ -78,6 +79,11 @@ export function attach(guest, firstRequest) {
         guest.refusals.addVariable(guest.memory.text(address, length));
       } else if (descriptor === ENVIRON_DESCRIPTOR) {
         guest.refusals.add("list your environment variables");
+      } else if (descriptor === DIR_BUILDER_DESCRIPTOR) {
+        // The address is that of a DirBuilder. Its flag `recursive` follows its mode, if it has one.
+        const builder = new DataView(guest.memory.buffer, address);
+        const flag = builder.getUint8(builder.getUint32(0, true) === 0o777 ? 4 : 0);
+        guest.refusals.doubts.acceptsExistingDirectory = flag === 1;
       }
     },
     onStepEnd: () => ({ preemptionCount: 0, observations: observer.takeReport() }),

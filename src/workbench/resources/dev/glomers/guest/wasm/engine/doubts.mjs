@@ -36,6 +36,9 @@ export class Doubts {
    */
   claims = [];
 
+  /** Whether the guest's library has said that it accepts an existing directory for its mkdir. */
+  acceptsExistingDirectory = false;
+
   /** Returns the first doubt, in words that follow the name of the node, or "" if there is none. */
   get first() {
     return this.#doubts.values().next().value?.description ?? "";
@@ -62,13 +65,14 @@ export class Doubts {
 
   /**
    * No flag of mkdir says whether the node minds that a directory exists. A directory is no claim
-   * if the node has looked for it first, as Go's MkdirAll does, unless it is named like a lock.
+   * if the node has looked for it first, as Go's MkdirAll does, or if its library says so, as for
+   * Rust's create_dir_all. A directory that is named like a lock is always a claim.
    *
    * @param {string} path
    * @param {boolean} wasLookedUp
    */
   addDirectory(path, wasLookedUp) {
-    if (!wasLookedUp || LOCK.test(path)) {
+    if (!(wasLookedUp || this.acceptsExistingDirectory) || LOCK.test(path)) {
       this.addClaim(path);
     }
   }
