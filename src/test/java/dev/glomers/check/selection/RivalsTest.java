@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -175,6 +176,52 @@ class RivalsTest {
         .contains("no verdict", "passes:\n  lin-kv.bin=./two.py")
         .doesNotContain("FAILED");
     assertThat(statusOf("g-set")).isEqualTo(ExitStatus.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lin-kv, lin_kv.py, base.py, import base",
+    "lin-kv, linkv/main.py, linkv/lib/base.py, from lib.base import serve",
+    "g-set, g_set.rb, node.rb, require_relative 'node'",
+    "lin-kv, raft.py, base.py, import base",
+    "5a, kafka.js, lib/node.js, require('./lib/node') // 'poll'",
+    "3a, broadcast/main.py, broadcast/base.py, import base",
+    "3a, 3a.py, base.py, import base"
+  })
+  void scriptWinsOverTheLibraryThatItImports(
+      String part, String script, String library, String statement) throws IOException {
+    machine.writeScript(library, Map.of("5a", "'poll'", "3a", "'topology'").getOrDefault(part, ""));
+    machine.writeScript(script, "solves:" + part + " \n" + statement);
+
+    assertThat(statusOf(part)).isEqualTo(ExitStatus.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "start-echo.sh, exec npm start, true",
+    "run.sh, exec node build/echo.js, true",
+    "run.sh, exec node dist/kafka.js; echo done, false",
+    "start-kafka.sh, exec npm start, false",
+    "echo.sh, maelstrom test -w echo --bin src/echo.ts, false",
+    "make.sh, tsc src/echo.ts, false"
+  })
+  void failingScriptNamesItsPossibleWrapper(String wrapper, String command, boolean isNamed)
+      throws IOException {
+    machine.writeScript("src/echo.ts", "");
+    machine.write(wrapper, "#!/bin/sh\n" + command);
+
+    assertThat(outputOf("1").contains("1.bin=./" + wrapper)).isEqualTo(isNamed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "40"})
+  void sharedLibraryOffersNoProgramForAPart(int lineCount) throws IOException {
+    String start = "#!/usr/bin/env python3\nimport wire";
+    machine.write("wire.py", "serve(sys.stdin) # in_reply_to 'topology'");
+    machine.write("broadcast.py", start).toFile().setExecutable(true);
+    machine.write("raft.py", start + "\n".repeat(lineCount)).toFile().setExecutable(true);
+
+    assertThat(outputOf("3a")).contains("FAILED").doesNotContain("raft.py");
   }
 
   @Test

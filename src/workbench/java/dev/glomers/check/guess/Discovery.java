@@ -58,7 +58,7 @@ final class Discovery {
   void probeUnnamed() throws IOException {
     Set<String> assigned = guesses().keySet();
     if (!Course.challenges().stream().map(Discovery::firstPartOf).allMatch(assigned::contains)) {
-      probe(node -> !names.namesAnyChallenge(node));
+      probe(node -> !names.namesAnyWorkload(node));
     }
   }
 
@@ -77,7 +77,7 @@ final class Discovery {
   void probe(Predicate<UserProgram> isSelected) throws IOException {
     for (UserProgram node : select(isSelected.and(each -> !results.containsKey(each)))) {
       Optional<Probe> result =
-          dryRunIfScript(node).isSafe()
+          probes.withinTimeLimit(node, () -> dryRunIfScript(node).isSafe()).orElse(false)
               ? probes.run(node, Course.challenges())
               : Optional.of(Probe.NOTHING);
       Probe probe = result.orElse(Probe.NOTHING);
@@ -85,11 +85,23 @@ final class Discovery {
       Set<String> mentioned = search.challengesMentionedBy(node);
       boolean usesSource = probe.answered().isEmpty() && !mentioned.isEmpty();
       results.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
-      // A quiet script that nothing imports may be a node that has lost its call of main().
-      if ((result.isEmpty() && search.isImportedByAnotherScript(node)) || isLeftover(node)) {
+      // A library ends at once or refuses all requests, but so does a node that is unfinished.
+      boolean mayBeLibrary = result.isEmpty() || (probe.equals(Probe.NOTHING) && !isNamed(node));
+      if ((mayBeLibrary && !search.importersOf(node).isEmpty()) || isLeftover(node)) {
         search.markAsTool(node);
       }
     }
+  }
+
+  /** Returns whether a script is imported by a node whose name claims the script's own part. */
+  private boolean yieldsToImporter(UserProgram script, String challenge) {
+    List<Lesson> lessons = Course.lessonsOf(challenge);
+    List<String> parts = names.bestParts(script, lessons);
+    return search.importersOf(script).stream()
+        .filter(importer -> names.namesOnlyWorkload(importer) && search.nodes().contains(importer))
+        .filter(importer -> isNamedFor(importer, challenge))
+        .map(importer -> names.bestParts(importer, lessons))
+        .anyMatch(claimed -> parts.containsAll(claimed) && claimed.contains(parts.get(0)));
   }
 
   /**
@@ -139,7 +151,8 @@ final class Discovery {
    * Prefers the nodes that are named for a challenge, then those that answer it, then broken ones.
    */
   private List<UserProgram> candidatesFor(String challenge) {
-    List<UserProgram> named = select(node -> isNamedFor(node, challenge));
+    List<UserProgram> named =
+        select(node -> isNamedFor(node, challenge) && !yieldsToImporter(node, challenge));
     if (names.assign(Course.lessonsOf(challenge), named).containsKey(firstPartOf(challenge))) {
       return named;
     }
@@ -240,9 +253,10 @@ final class Discovery {
 
   private boolean maySolve(UserProgram node, String challenge) {
     boolean isProbed = results.containsKey(node);
-    if (isProbed && probeOf(node).answered().isEmpty() && !search.readsStdin(node)) {
+    boolean isSilent = isProbed && probeOf(node).answered().isEmpty();
+    if ((isSilent && !search.readsStdin(node)) || yieldsToImporter(node, challenge)) {
       return false;
-    } else if (isNamed(node) || names.namesOtherWorkload(node)) {
+    } else if (isNamed(node) || !names.otherWorkloadsOf(node).isEmpty()) {
       return isNamedFor(node, challenge);
     }
     return answers(node, challenge)
@@ -255,16 +269,37 @@ final class Discovery {
     return names.namesPart(node, Course.lessonsOf(lesson.challenge()));
   }
 
-  /** Returns whether the path and the source of a skipped program fit a part. */
-  boolean mayBeMeant(UserProgram skipped, Part part) {
-    return (search.showsChallenge(skipped, Course.challengeOf(part))
-            || names.namesOnlyChallenge(skipped))
-        && possiblePartsOf(skipped).contains(Course.numberOf(part))
-        && !search.isImportedByAnotherScript(skipped);
+  /** Returns the nodes that are named for a part beyond the course, without their libraries. */
+  List<UserProgram> namedFor(Part part) {
+    return select(
+        node ->
+            names.otherWorkloadsOf(node).contains(part.name())
+                && search.importersOf(node).stream().noneMatch(names::namesOnlyWorkload));
+  }
+
+  /** Returns the skipped programs that fit a part, and the possible wrappers of its program. */
+  List<UserProgram> mayBeMeant(Part part, UserProgram tested) {
+    Stream<UserProgram> skipped = search.skipped().stream().filter(each -> fits(each, part));
+    // Glomers builds and starts a Go or Rust program by itself.
+    List<UserProgram> wrappers = tested.isSource() ? List.of() : search.wrappersOf(tested);
+    return Stream.concat(wrappers.stream(), skipped)
+        .filter(each -> possiblePartsOf(each).contains(Course.numberOf(part)))
+        .toList();
+  }
+
+  private boolean fits(UserProgram skipped, Part part) {
+    boolean isNamed = names.namesOnlyWorkload(skipped);
+    return search.usesProtocol(skipped)
+        ? (isNamed || search.challengesMentionedBy(skipped).contains(Course.challengeOf(part)))
+            && search.importersOf(skipped).isEmpty()
+        : isNamed && skipped.isSource();
   }
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */
   List<String> possiblePartsOf(UserProgram program) {
+    if (!names.otherWorkloadsOf(program).isEmpty()) {
+      return names.otherWorkloadsOf(program);
+    }
     boolean isUnknown = !isNamed(program) && probeOf(program).answered().isEmpty();
     return Course.challenges().stream()
         .filter(

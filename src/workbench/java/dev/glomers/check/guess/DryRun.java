@@ -11,6 +11,7 @@ import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.cleanup.CleanupScope;
+import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.workload.evidence.ProtocolViolation.Exited;
@@ -89,6 +90,7 @@ public final class DryRun implements Trace {
                     simulation -> simulation.limitingMainPhase(Duration.ZERO), StderrFilter.NONE)
                 .run(ONLY_INIT, /* seed= */ 1, this);
       } catch (UserError cannotStart) {
+        Tasks.throwIfCanceled();
         return Result.SAFE; // The script's test reports the cause, with the user's own path.
       }
       List<Path> written = ProjectFiles.filesToCopy(parent).touchedSince(before);

@@ -63,7 +63,7 @@ public final class Guess {
       throws IOException {
     this.askedParts = askedParts;
     this.notices = notices;
-    probes = new Probes(course, prober, notices);
+    probes = new Probes(course, prober, notices, Probes.TIME_LIMIT);
     found = ProjectFile.read(root);
     isFileOfUser = GuessFile.isUsers(found);
     usersKeys = GuessFile.withoutGuesses(found);
@@ -157,10 +157,15 @@ public final class Guess {
   }
 
   /**
-   * Offers the first part without a program the nodes whose probes have shown no challenge. The
-   * test of that part then shows the user the reason, such as the compiler's messages.
+   * Offers a part beyond the course the nodes that are named for it. Otherwise, the first part
+   * without a program gets the nodes whose probes have shown no challenge. The test of that part
+   * then shows the user the reason, such as the compiler's messages.
    */
   private List<ProgramSettings> findStandIns(Part part) {
+    List<UserProgram> named = discovery.namedFor(part);
+    if (!named.isEmpty()) {
+      return named.stream().map(node -> ProgramSettings.of(keys.root(), node)).toList();
+    }
     Optional<String> firstOpenPart =
         askedParts.stream()
             .filter(each -> ownOrBorrowed(Course.numberOf(each)).isEmpty())
@@ -239,7 +244,10 @@ public final class Guess {
     }
     String number = Course.numberOf(part);
     boolean isChosen = usersKeys.settingsOf(number).isPresent();
-    List<String> skipped = isSolved || isChosen ? List.of() : unused().describeSkipped(part);
+    List<String> skipped =
+        isSolved || isChosen
+            ? List.of()
+            : unused().describeSkipped(part, tested.program().orElseThrow());
     return Rivalry.among(
         part, results, each -> lineThatSelects(number, nodeOf(each).orElseThrow()), skipped);
   }
@@ -330,10 +338,6 @@ public final class Guess {
   /** Returns whether a check has written a text, and the user has not edited it. */
   public static boolean isSaved(String text) {
     return GuessFile.isGenerated(text);
-  }
-
-  public List<UserProgram> probedNodes() {
-    return probes.probedNodes();
   }
 
   /** Lists the programs that no part uses, each as the line that selects it for an open part. */

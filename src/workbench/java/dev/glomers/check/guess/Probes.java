@@ -1,17 +1,23 @@
 package dev.glomers.check.guess;
 
+import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
-import dev.glomers.session.WorkloadDetector.Reactions;
 import dev.glomers.session.course.Course;
 import dev.glomers.spec.UserProgram;
+import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
 import java.io.EOFException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -22,13 +28,18 @@ final class Probes {
     static final Probe NOTHING = new Probe(Set.of(), Set.of());
   }
 
+  /** The time for all probes and dry runs of one check, without their builds. */
+  static final Duration TIME_LIMIT = Duration.ofSeconds(90);
+
   private final List<Part> course;
   private final Prober prober;
   private final Consumer<String> notices;
   private final Set<UserProgram> probedNodes = new LinkedHashSet<>();
   private final Set<UserProgram> brokenNodes = new LinkedHashSet<>();
+  private Duration timeLeft;
 
-  Probes(List<Part> course, Prober prober, Consumer<String> notices) {
+  Probes(List<Part> course, Prober prober, Consumer<String> notices, Duration timeLimit) {
+    timeLeft = timeLimit;
     this.course = course;
     this.prober = prober;
     this.notices = notices;
@@ -43,9 +54,13 @@ final class Probes {
     parts.removeIf(part -> !challenges.contains(Course.challengeOf(part)));
     probedNodes.add(program);
     try {
-      Reactions reactions = prober.probe(program, parts);
+      if (!timeLeft.isNegative()) {
+        prober.build(program);
+      }
       return Optional.of(
-          new Probe(challengesOf(reactions.answered()), challengesOf(reactions.broken())));
+          withinTimeLimit(program, () -> prober.probe(program, parts))
+              .map(each -> new Probe(challengesOf(each.answered()), challengesOf(each.broken())))
+              .orElse(Probe.NOTHING));
     } catch (EOFException endedBeforeInit) {
       return Optional.empty();
     } catch (UserError e) {
@@ -53,6 +68,30 @@ final class Probes {
       notices.accept("cannot tell what %s answers: %s".formatted(program.name(), e.getMessage()));
       brokenNodes.add(program);
       return Optional.of(Probe.NOTHING);
+    }
+  }
+
+  /** Runs a task that starts a program. Returns empty if the time for probes has run out. */
+  <T> Optional<T> withinTimeLimit(UserProgram program, Callable<T> task) throws IOException {
+    if (timeLeft.isNegative()) {
+      return Optional.empty();
+    }
+    long startNanos = System.nanoTime();
+    ExecutorService thread =
+        Executors.newSingleThreadExecutor(each -> Tasks.newDaemon("probe", each));
+    try (Progress progress = Progress.start("looking for programs")) {
+      progress.show("waiting for " + program.name());
+      Future<T> result = thread.submit(task);
+      if (Tasks.awaitEnd(result, timeLeft)) {
+        return Optional.of(Tasks.await(result));
+      }
+      notices.accept(
+          "the search for programs has run out of time while waiting for %s. The remaining guesses rest on paths and source code."
+              .formatted(program.name()));
+      return Optional.empty();
+    } finally {
+      Tasks.stopAndAwait(thread);
+      timeLeft = timeLeft.minusNanos(System.nanoTime() - startNanos);
     }
   }
 

@@ -31,9 +31,13 @@ record ProgramNames(Path root) {
           "5", Pattern.compile("kafka|logs?"),
           "6", Pattern.compile("txn?s?|transactions?"));
 
-  /** Matches the words of Maelstrom's workloads that only resemble a challenge. */
-  private static final Pattern OTHER_WORKLOAD =
-      Pattern.compile("\\b(pn ?counter|g ?set|list append|datomic)\\b");
+  /** The words that name each of Maelstrom's workloads beyond the challenges. */
+  private static final Map<String, Pattern> WORKLOAD_WORDS =
+      Map.of(
+          "pn-counter", Pattern.compile("\\bpn ?counter\\b"),
+          "g-set", Pattern.compile("\\bg ?set\\b"),
+          "txn-list-append", Pattern.compile("\\b(list ?append|datomic)\\b"),
+          "lin-kv", Pattern.compile("\\blin ?kv\\b"));
 
   /** Matches a word for a template or a tool, with which people do not name a real node. */
   private static final String TEMPLATE_OR_TOOL =
@@ -57,7 +61,7 @@ record ProgramNames(Path root) {
   /** Matches a word of a name that says nothing about the program's purpose. */
   private static final Pattern NEUTRAL_WORD =
       Pattern.compile(
-          "\\d+|[a-g]|bc|de|maelstrom|challenge|ch|part|task|main|go|java|kt|app|application|server|node");
+          "\\d+|[a-g]|bc|de|maelstrom|challenge|ch|part|task|main|index|go|java|kt|py|rb|m?[jt]s|app|application|server|node");
 
   /** A part's letter outweighs all words of a title. */
   private static final int SCORE_OF_LETTER = 100;
@@ -80,7 +84,8 @@ record ProgramNames(Path root) {
                     .matches(
                         "(?i).*/(0*%s/|(task|challenge|ch|exercise|problem)[-_ ]?0*%1$s\\D).*"
                             .formatted(challenge)));
-    return !namesOtherWorkload(program)
+    // The word lin-kv also names a store, which a challenge's node may use.
+    return workloadsIn(words).stream().allMatch("lin-kv"::equals)
         && (hasNumber || words.stream().anyMatch(challengeWords.asMatchPredicate()));
   }
 
@@ -88,9 +93,18 @@ record ProgramNames(Path root) {
     return CHALLENGE_WORDS.values().stream().anyMatch(pattern -> pattern.matcher(word).matches());
   }
 
-  /** Returns whether a path names a workload beyond the challenges, such as {@code pn-counter}. */
-  boolean namesOtherWorkload(UserProgram program) {
-    return OTHER_WORKLOAD.matcher(String.join(" ", wordsOf(nameOf(program)))).find();
+  /** Returns the workloads beyond the challenges that a path names, such as {@code pn-counter}. */
+  List<String> otherWorkloadsOf(UserProgram program) {
+    List<String> workloads = workloadsIn(wordsOf(nameOf(program)));
+    return workloads.isEmpty() || namesAnyChallenge(program) ? List.of() : workloads;
+  }
+
+  private static List<String> workloadsIn(List<String> words) {
+    return WORKLOAD_WORDS.entrySet().stream()
+        .filter(entry -> entry.getValue().matcher(String.join(" ", words)).find())
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
   }
 
   boolean namesTemplateOrTool(UserProgram program) {
@@ -101,15 +115,24 @@ record ProgramNames(Path root) {
     return CHALLENGE_WORDS.keySet().stream().anyMatch(number -> namesChallenge(program, number));
   }
 
+  boolean namesAnyWorkload(UserProgram program) {
+    return namesAnyChallenge(program) || !otherWorkloadsOf(program).isEmpty();
+  }
+
   /**
-   * Returns whether a program's own name names a challenge and nothing else. That holds for {@code
-   * maelstrom-kafka}, but not for {@code purge-logs}.
+   * Returns whether a program's own name names a challenge or a workload, and nothing else. That
+   * holds for {@code maelstrom-kafka} and {@code lin_kv.py}, but not for {@code purge-logs}.
    */
-  boolean namesOnlyChallenge(UserProgram program) {
+  boolean namesOnlyWorkload(UserProgram program) {
+    if (!namesAnyWorkload(program)) {
+      return false;
+    }
     List<String> words = new ArrayList<>(wordsOf(program.shortName()));
     Course.lessons().forEach(lesson -> words.removeAll(wordsOf(lesson.title())));
     words.removeIf(ProgramNames::isChallengeWord);
-    return namesAnyChallenge(program) && words.stream().allMatch(NEUTRAL_WORD.asMatchPredicate());
+    String workloads = String.join(" ", otherWorkloadsOf(program)).replace("-", "");
+    words.removeIf(workloads::contains);
+    return words.stream().allMatch(NEUTRAL_WORD.asMatchPredicate());
   }
 
   /**

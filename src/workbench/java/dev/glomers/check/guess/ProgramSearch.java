@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,9 @@ final class ProgramSearch {
 
   /** Matches the first line of a script that is not for a shell. */
   private static final Pattern INTERPRETER = Pattern.compile("#!(?!.*\\b(ba|da|k|z|fi)?sh\\b)");
+
+  /** Matches a shell script that passes a node to a tester, and so does not wrap that node. */
+  private static final Pattern TESTER = Pattern.compile("--bin|glomers (check|test)");
 
   /** Matches tests, resources, build logic and backups, which are no part of an application. */
   private static final Pattern EXCLUDED_FILE =
@@ -154,6 +158,19 @@ final class ProgramSearch {
     return List.copyOf(skipped);
   }
 
+  /** Returns the shell scripts that mention a program's file, or that are named for a workload. */
+  List<UserProgram> wrappersOf(UserProgram program) {
+    String stem = Pattern.quote(program.shortName().replaceFirst("[.]\\w+$", ""));
+    Pattern mention = Pattern.compile("(?m)^[^#\\n]*(?<![\\w-])%s[.]\\w".formatted(stem));
+    return files.stream()
+        .filter(file -> FileSnapshot.readStart(file).startsWith("#!") && !isScript(file))
+        .filter(file -> !isTest(file) && !contains(file, TESTER))
+        .filter(file -> !ProjectFiles.nameOf(file).matches("(build|make|compile|install)\\b.*"))
+        .map(file -> programAt(file, Kind.FILE, null))
+        .filter(script -> names.namesAnyWorkload(script) || contains(fileOf(script), mention))
+        .toList();
+  }
+
   /** Returns sentences that say why programs may be missing from both lists. */
   List<String> problems() {
     return List.copyOf(problems);
@@ -172,15 +189,26 @@ final class ProgramSearch {
     }
   }
 
-  /** Returns the challenges whose messages the source of a node mentions. */
-  Set<String> challengesMentionedBy(UserProgram node) {
-    return mentionedChallenges.getOrDefault(node, Set.of());
+  /**
+   * Returns the challenges whose messages a program's own files mention, or else those that its
+   * libraries mention. A library that other programs share says nothing about any one of them.
+   */
+  Set<String> challengesMentionedBy(UserProgram program) {
+    return mentionedChallenges.computeIfAbsent(program, this::challengesInUnsharedFiles);
   }
 
-  /** Returns whether a program or its library shows the protocol, and a challenge's messages. */
-  boolean showsChallenge(UserProgram program, String challenge) {
+  private Set<String> challengesInUnsharedFiles(UserProgram program) {
     Collection<Path> used = filesUsedBy(program);
-    return used.stream().anyMatch(this::showsProtocol) && challengesIn(used).contains(challenge);
+    Set<Path> unshared = new HashSet<>(used);
+    usedFilesByProgram.keySet().stream()
+        .filter(other -> !other.equals(program) && !used.contains(fileOf(other)))
+        .forEach(other -> filesUsedBy(other).forEach(unshared::remove));
+    return challengesIn(unshared);
+  }
+
+  /** Returns whether a program or its library shows Maelstrom's protocol. */
+  boolean usesProtocol(UserProgram program) {
+    return filesUsedBy(program).stream().anyMatch(this::showsProtocol);
   }
 
   /** Returns whether the code of a program reads messages, unlike a generator or an exercise. */
@@ -200,10 +228,13 @@ final class ProgramSearch {
     return scripts.contains(program);
   }
 
-  boolean isImportedByAnotherScript(UserProgram program) {
+  /** Returns the scripts that import a file, except those that the file imports in turn. */
+  List<UserProgram> importersOf(UserProgram library) {
+    Set<Path> ofLibrary = imports.filesUsedBy(fileOf(library));
     return scripts.stream()
-        .filter(script -> !script.equals(program))
-        .anyMatch(script -> imports.filesUsedBy(fileOf(script)).contains(fileOf(program)));
+        .filter(script -> !ofLibrary.contains(fileOf(script)))
+        .filter(script -> filesUsedBy(script).contains(fileOf(library)))
+        .toList();
   }
 
   private static Path fileOf(UserProgram program) {
@@ -221,8 +252,8 @@ final class ProgramSearch {
     Optional<Path> source = files.stream().filter(this::showsProtocol).findFirst();
     if (source.isPresent()) {
       return root.relativize(source.get())
-          + " looks like part of a node, but Glomers cannot tell how to build and start it. Create the file glomers.properties"
-          + " with the two lines \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
+          + " mentions Maelstrom's messages, but is not a program that Glomers can start. Create the file glomers.properties"
+          + " with the line \"bin=<the executable that you pass to Maelstrom>\". If it needs a build, add \"build=<your command>\".";
     }
     return "Name your program in glomers.properties or with --go, --cargo or --bin. To start a new project,"
         + " run glomers init quarkus (or go, rust, java, python).";
@@ -355,20 +386,18 @@ final class ProgramSearch {
       int programCount,
       List<Path> ownFiles,
       Supplier<Collection<Path>> usedFiles) {
-    Collection<Path> sources = ownFiles;
-    boolean isNode = sources.stream().anyMatch(this::showsProtocol);
-    boolean mayBeWrapper = programCount == 1 || names.namesOnlyChallenge(program);
+    boolean isNode = ownFiles.stream().anyMatch(this::showsProtocol);
+    boolean mayBeWrapper = programCount == 1 || names.namesOnlyWorkload(program);
     boolean isShort =
-        sources.stream().flatMap(file -> FileSnapshot.readStart(file).lines()).count()
+        ownFiles.stream().flatMap(file -> FileSnapshot.readStart(file).lines()).count()
             <= MAX_LINES_OF_WRAPPER;
-    if (isNode ? challengesIn(sources).isEmpty() : mayBeWrapper || isShort) {
-      sources = usedFiles.get();
-      isNode |=
-          sources.stream().anyMatch(this::showsProtocol)
-              && (mayBeWrapper || !challengesIn(sources).isEmpty());
-    }
     usedFilesByProgram.put(program, usedFiles);
-    mentionedChallenges.put(program, isNode ? challengesIn(sources) : Set.of());
+    if (!isNode && (mayBeWrapper || isShort)) {
+      isNode = usesProtocol(program) && (mayBeWrapper || !challengesIn(usedFiles.get()).isEmpty());
+    }
+    if (!challengesIn(ownFiles).isEmpty()) {
+      mentionedChallenges.put(program, challengesIn(ownFiles));
+    }
     (isNode ? nodes : tools).add(program);
   }
 

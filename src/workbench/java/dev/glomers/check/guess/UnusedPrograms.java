@@ -38,10 +38,10 @@ record UnusedPrograms(
   }
 
   /** Lists the skipped programs that may be meant for a part, in as few lines as possible. */
-  List<String> describeSkipped(Part part) {
+  List<String> describeSkipped(Part part, UserProgram tested) {
     return list(
         "If you meant one of these skipped programs, add its line to glomers.properties:",
-        search.skipped().stream().filter(each -> discovery.mayBeMeant(each, part)).toList(),
+        discovery.mayBeMeant(part, tested),
         Course.numberOf(part));
   }
 

@@ -15,19 +15,20 @@
  *       3b.go} also covers each later part of its challenge that no program's path names.
  *   <li><b>A path names a challenge</b> by a word (echo, unique, ids, broadcast, counter, kafka,
  *       log, txn, transaction) or a number (3b, task-3, the directory 03). A path with pn-counter,
- *       g-set, list-append or datomic is for another workload, and names no challenge.
+ *       g-set, list-append, datomic or only lin-kv names that workload's part, and no challenge.
  *   <li><b>A path names a part</b> by its letter (3b, 6bc, txn_c; there are no ranges), or else by
  *       the most words that only some titles have (single, multi, fault tolerant, efficient, read
  *       uncommitted, read committed). A path that names no part asks for the first part. Paths that
  *       differ only by a number, such as efficient-1 and efficient-2, take their parts in order.
  *   <li><b>The pick</b> is the program that asks for the part with a letter, else with the most
  *       title words. Ties go to Go or Rust, then to fewer words, and then to the order of rule 1
- *       and of the paths.
+ *       and of the paths. A script yields to an importer that is named for the script's part.
  *   <li><b>Probes</b> help a challenge whose first part has no pick. A probe is a short run with
  *       the requests of each challenge. The programs that give this challenge's typical reply then
  *       compete under rules 4 and 5, at first without those that are named for another challenge.
- *       If no program gives it, those compete that crash on its requests or mention them. A silent
- *       program is dropped if a script imports it, or if it is named only as a template or a tool.
+ *       If no program gives it, those compete that crash on its requests or mention them, though
+ *       not in a shared library. A silent program is dropped if a script imports it, or if it is
+ *       named only as a template or a tool. All probes and dry runs share a time limit.
  *   <li><b>A part without a pick borrows</b> that of the nearest earlier part of its challenge, or
  *       else of the nearest later part. Without the user's keys, the first part that still has none
  *       gets a program whose probe has failed, so that the part's test shows the cause. If that
@@ -41,7 +42,8 @@
  *   <li><b>A pick that fails</b>, and a rival that disagrees, get a probe too. If such a program
  *       answers only a challenge that has no program, it is misnamed, and moves to that challenge.
  *   <li><b>Skipped programs</b> never run. If a pick does not solve its part, the report names
- *       those whose path fits the part, and whose source or own name shows the challenge.
+ *       those whose path fits the part, and whose source or own name shows the challenge, and the
+ *       shell scripts that may wrap the pick.
  *   <li><b>A script has a dry run</b> in a copy of the project before it first runs. If it changes
  *       files there without answering {@code init}, it does not run until the user names it.
  *   <li><b>Picks without rivals are saved</b> in {@code glomers.properties}, but count only once

@@ -36,7 +36,7 @@ public interface PartTester {
   /** Finds out how the nodes react to the requests of some parts. */
   default WorkloadDetector.Reactions probe(NodesUnderTest nodes, List<Part> parts)
       throws IOException {
-    try (Progress progress = Progress.start("looking for programs")) {
+    try (Progress progress = Progress.start("detecting workloads")) {
       progress.show("sending a request of each challenge");
       return WorkloadDetector.reactionsOf(
           adjustment -> nodes.runner(parts.get(0), adjustment), parts);

@@ -1,5 +1,6 @@
 package dev.glomers.check.selection;
 
+import dev.glomers.check.guess.Prober;
 import dev.glomers.check.ladder.Finding;
 import dev.glomers.check.ladder.PartResult.Failed;
 import dev.glomers.check.ladder.PartResult.Passed;
@@ -40,7 +41,7 @@ import java.util.concurrent.Future;
  * processes. A problem with the toolchain, the simulator or the machine is never a failure of the
  * program, and gives the result {@link Untested}. One thread at a time may use an instance.
  */
-final class BuildPipeline implements AutoCloseable {
+final class BuildPipeline implements Prober, AutoCloseable {
   /** Gives the result of a part's built nodes. It must be thread-safe. */
   interface Judge {
     ResultOfBuild judge(NodesUnderTest nodes) throws IOException;
@@ -199,12 +200,19 @@ final class BuildPipeline implements AutoCloseable {
     return judge.judge(beans);
   }
 
+  @Override
+  public void build(UserProgram program) throws IOException {
+    preferSimulator(
+        program, () -> builds.forSimulator(program), () -> builds.forProcesses(program));
+  }
+
   /**
    * Finds out how a program reacts to the requests of some parts.
    *
    * @throws UserError if the program cannot be built or run
    */
-  Reactions probe(UserProgram program, List<Part> parts) throws IOException {
+  @Override
+  public Reactions probe(UserProgram program, List<Part> parts) throws IOException {
     return preferSimulator(
         program,
         () -> tester.probe(builds.forSimulator(program), parts),

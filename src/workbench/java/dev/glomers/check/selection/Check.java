@@ -112,13 +112,8 @@ public final class Check {
         Path root = ProjectFile.findRoot(directory);
         Guess guess =
             new Guess(
-                root,
-                request.course(),
-                request.parts(),
-                pipeline::probe,
-                dryRunner,
-                listener::notice);
-        Assignment project = new ProjectAssignment(root, request.spec(), guess);
+                root, request.course(), request.parts(), pipeline, dryRunner, listener::notice);
+        Assignment project = new ProjectAssignment(root, guess);
         CheckResult result =
             new Check(request, root, pipeline, project, guess, tester, listener)
                 .checkParts(request.parts());
