@@ -32,9 +32,4 @@ class NativeGoNodeTest extends ModuleFixture {
     assertThat(output())
         .containsPattern("waiting for a lock\\. (broadcast\\.go:\\d+) .* \\1 mutex\\.Lock\\(\\)");
   }
-
-  @Test
-  void failureSuggestsTestingThePackage() throws IOException {
-    assertThat(output()).contains("With --go <package> instead of --bin");
-  }
 }

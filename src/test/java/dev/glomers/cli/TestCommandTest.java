@@ -152,10 +152,10 @@ class TestCommandTest {
   }
 
   @Test
-  void testOfAWholeChallengeStopsAtTheFirstFailedPartAndGivesAHint(QuarkusMainLauncher launcher) {
+  void testOfAWholeChallengeStopsAtTheFirstFailedPart(QuarkusMainLauncher launcher) {
     assertThat(launcher.launch("test", "3", "--bin", "true").getOutput())
         .containsSubsequence("3a-broadcast  invalid", "Cause: n0 exited by itself")
-        .contains("FAILED   3a-broadcast", "not run  3b-broadcast", "Hint: ")
+        .contains("FAILED   3a-broadcast", "not run  3b-broadcast")
         .doesNotContain("3b-broadcast, seed");
   }
 

@@ -9,15 +9,12 @@ import dev.glomers.sweep.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Guides a user through the parts of one challenge, such as 3a to 3e. It lists the parts that the
- * user's program has passed, and gives the course's first hint for the first part that failed.
- */
+/** Lists the parts of one challenge, such as 3a to 3e, that the user's program has passed. */
 public final class ChallengeGuide {
   private ChallengeGuide() {}
 
   /**
-   * Prints the status of each part, followed by a hint if a part failed.
+   * Prints the status of each part.
    *
    * @param sweeps the results in the order of the parts; only the last sweep may have failed
    * @param isLastComplete whether the last sweep has run all its seeds
@@ -36,11 +33,6 @@ public final class ChallengeGuide {
       lines.addAll(Layout.current().paragraph(status, name + title));
     }
     out.printSection(lines);
-    if (lastSweep.verdict() == Verdict.FAILED) {
-      Course.lessonOf(lastPart)
-          .flatMap(lesson -> lesson.hints().stream().findFirst())
-          .ifPresent(hint -> out.printSection(Layout.current().paragraph("Hint:  ", hint)));
-    }
   }
 
   private static String status(int partIndex, int passedCount, Verdict last) {

@@ -110,7 +110,8 @@ public final class WorkloadDetector {
     }
     if (implemented.isEmpty()) {
       Notice.print(
-          "%s implements no known workload; testing the first part to show why".formatted(name));
+          "%s has answered the requests of no workload; testing the first part to show why"
+              .formatted(name));
       return parts.subList(0, 1);
     }
     String names = implemented.stream().map(Part::name).collect(Collectors.joining(", "));

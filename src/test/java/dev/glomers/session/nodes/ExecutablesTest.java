@@ -17,14 +17,16 @@ class ExecutablesTest {
   @ParameterizedTest
   @CsvSource({
     "., is a directory",
-    "absent, is the program built",
+    "absent, does not exist",
     "not-executable, chmod +x",
     "main.go, --go",
     "not-executable, #! line",
     "executable.js, --bin node --",
     "main.rs, is source code",
     "crlf, line endings",
-    "bad-shebang, /no/python"
+    "bad-shebang, /no/python",
+    "env, 'needs the interpreter no-ruby, which is not on the PATH'",
+    "env-split, needs the interpreter no-deno"
   })
   void programThatCannotBeStartedGetsASpecificErrorMessage(
       String name, String expectedMessage, @TempDir Path directory) throws IOException {
@@ -34,6 +36,12 @@ class ExecutablesTest {
     Files.createFile(directory.resolve("executable.js")).toFile().setExecutable(true);
     Files.writeString(directory.resolve("crlf"), "#!/bin/sh\r\n").toFile().setExecutable(true);
     Files.writeString(directory.resolve("bad-shebang"), "#!/no/python\n")
+        .toFile()
+        .setExecutable(true);
+    Files.writeString(directory.resolve("env"), "#!/usr/bin/env no-ruby\n")
+        .toFile()
+        .setExecutable(true);
+    Files.writeString(directory.resolve("env-split"), "#!/usr/bin/env -S no-deno run\n")
         .toFile()
         .setExecutable(true);
     assertThatThrownBy(() -> Executables.find(directory.resolve(name), List.of()))

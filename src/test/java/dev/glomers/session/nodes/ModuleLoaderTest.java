@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +15,7 @@ class ModuleLoaderTest {
   @CsvSource({
     "--bin, missing.wasm, does not exist",
     "--go, missing, does not exist",
-    "--bin, src/test/go, did you mean --go",
+    "--bin, src/test/go, --go and --cargo build one",
     "--bin, pom.xml, not a WebAssembly module",
     "--go, pom.xml, not Go source"
   })
@@ -34,13 +30,5 @@ class ModuleLoaderTest {
                         List.of())))
         .isInstanceOf(UserError.class)
         .hasMessageContainingAll(path.toString(), reason);
-  }
-
-  @Test
-  void nativeGoExecutableIsRefusedWithAHint(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("node"), "\177ELF\4\0\0\0Go\0\0");
-    assertThatThrownBy(
-            () -> ModuleLoader.load(new UserProgram(file, UserProgram.Kind.FILE, null, List.of())))
-        .hasMessageContainingAll("native executable", "--go");
   }
 }

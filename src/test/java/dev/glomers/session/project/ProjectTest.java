@@ -92,8 +92,15 @@ class ProjectTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1.bin=/absent/echo", "1.bin=my nodes/echo", "1.bin=no-ruby echo.rb"})
+  void missingProgramGetsNoCureForAnotherMistake(String line) throws IOException {
+    assertThatThrownBy(projectWith(line).settingsOf("1").orElseThrow()::requireFiles)
+        .hasMessageEndingWith("no such command on the PATH");
+  }
+
+  @ParameterizedTest
   @CsvSource({
-    "1.bin=python3 echo.py, Put the arguments into 1.args",
+    "1.bin=sh echo.py, Put the arguments into 1.args",
     "1.bin=\"echo.py\", Remove the quotes",
     "1.bin=echo.py # note, comment on a line of its own",
     "1.bin=cmd, needs the key go",

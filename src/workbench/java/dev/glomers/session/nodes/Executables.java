@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the file that starts a node, or says how to make the node start. */
@@ -33,6 +34,10 @@ final class Executables {
    */
   private static final Pattern STARTS_ITSELF =
       Pattern.compile("^#!|\\x00|^//+usr/|^\\W*exec\\b|; *exec ");
+
+  /** Matches a #! line that lets env look for a command on the PATH, and captures that command. */
+  private static final Pattern ENV_COMMAND =
+      Pattern.compile("#!\\s*\\S*/env\\s+(?:-S\\s*)?(\\w[\\w.+-]*)(?!\\S)");
 
   private Executables() {}
 
@@ -55,7 +60,7 @@ final class Executables {
         name
             + (name.getParent() == null
                 ? " was not found in the working directory or on the PATH"
-                : " does not exist: is the program built?"));
+                : " does not exist"));
     UserError.throwUnless(
         !Files.isDirectory(file),
         name
@@ -127,6 +132,11 @@ final class Executables {
       UserError.throwUnless(
           new File(interpreter).exists(),
           file + " begins with #!" + interpreter + ", but that interpreter does not exist");
+      Matcher env = ENV_COMMAND.matcher(shebang);
+      if (env.lookingAt() && CommandPath.find(Path.of(env.group(1))).isEmpty()) {
+        throw new UserError(
+            "%s needs the interpreter %s, which is not on the PATH".formatted(file, env.group(1)));
+      }
     }
   }
 

@@ -129,11 +129,6 @@ public final class RealProcesses implements NodesUnderTest.Real {
     }
   }
 
-  /** Returns the executable file. */
-  public Path file() {
-    return file;
-  }
-
   @Override
   public Optional<String> buildHash() {
     return buildHash;

@@ -4,7 +4,6 @@ import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.process.NodeDirectories;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.guest.process.StderrFilter;
@@ -147,7 +146,6 @@ public final class ProcessSession {
       ChallengeGuide.printProgress(
           parts, report.sweeps(), /* isLastComplete= */ true, report.console());
     }
-    suggestGoOption();
     archive.printLocation();
     boolean hadError = writer.hasFailed() || hasNeverStarted;
     return hadError ? ExitStatus.ERROR : report.exitStatus(/* isComplete= */ true);
@@ -298,20 +296,5 @@ public final class ProcessSession {
       return Optional.empty();
     }
     return SimulatorSearch.reproduce(program, failure, budget, report.console());
-  }
-
-  /** If a Go executable has failed, names the option that would have explained it better. */
-  private void suggestGoOption() throws IOException {
-    UserProgram program = spec.program();
-    if (program == null || program.isSource() || usersProgram == null) {
-      return;
-    }
-    if (report.sweeps().stream().anyMatch(sweep -> sweep.invalidCount() > 0)
-        && GoExecutable.isGoExecutable(usersProgram.file())) {
-      report
-          .console()
-          .printParagraph(
-              "With --go <package> instead of --bin, each message shows its source line.");
-    }
   }
 }

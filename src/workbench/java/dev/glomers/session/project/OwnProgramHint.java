@@ -7,11 +7,8 @@ import dev.glomers.part.Solution;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestSpec;
-import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
-import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Notice;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,27 +30,8 @@ public final class OwnProgramHint {
     Notice.print(
         "this command runs %s, and not the programs in %s"
             .formatted(WhoseNodes.nameOf(parts.get(0), Optional.empty()), ProjectFile.NAME));
-    String check =
-        ReplayCommand.formatCheck(spec, spec.isWorkload() ? PartSelector.ALL : spec.part());
     String command =
-        parts.size() == 1 ? sameCommandFor(root, spec, parts.get(0)).orElse(check) : check;
+        ReplayCommand.formatCheck(spec, spec.isWorkload() ? PartSelector.ALL : spec.part());
     CommandLayout.labeled("to test yours:", command, Layout.current()).forEach(System.err::println);
-  }
-
-  /** Returns the same command with the part's program, if the command can run that program. */
-  private static Optional<String> sameCommandFor(Path root, TestSpec spec, Part part) {
-    Optional<UserProgram> program;
-    try {
-      program =
-          ProjectFile.read(root)
-              .settingsOf(part.name())
-              .filter(settings -> settings.buildCommand().isEmpty())
-              .flatMap(ProgramSettings::program);
-    } catch (IOException | UserError brokenProject) {
-      return Optional.empty(); // The command check will say what is wrong.
-    }
-    return program
-        .filter(own -> own.isSource() || spec.runner() == TestSpec.Runner.PROCESSES)
-        .map(own -> ReplayCommand.format(spec.but().program(own).build()));
   }
 }

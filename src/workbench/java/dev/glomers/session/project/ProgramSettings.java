@@ -149,22 +149,25 @@ public record ProgramSettings(Path root, Map<String, Setting> settings) {
     Setting setting = settings.get(name);
     if (setting != null && !setting.key().isEmpty()) {
       throw new UserError(
-          "%s: %s=%s: %s. %s"
+          "%s: %s=%s: %s%s"
               .formatted(
                   setting.location(), setting.key(), setting.value(), problem, cure(setting)));
     }
   }
 
   /** The usual mistake is to write a value as in a shell. */
-  private static String cure(Setting setting) {
+  private String cure(Setting setting) {
+    Path firstWord = Path.of(setting.value().split(" ", 2)[0]);
     if (setting.value().contains(" #")) {
-      return "Put the comment on a line of its own.";
+      return ". Put the comment on a line of its own.";
     } else if (setting.value().matches("[\"'].*")) {
-      return "Remove the quotes.";
-    } else if (setting.value().contains(" ") && setting.key().endsWith("bin")) {
-      return "Put the arguments into %s.".formatted(setting.key().replace("bin", "args"));
+      return ". Remove the quotes.";
+    } else if (setting.key().endsWith("bin")
+        && (Files.isRegularFile(root.resolve(firstWord))
+            || CommandPath.find(firstWord).isPresent())) {
+      return ". Put the arguments into %s.".formatted(setting.key().replace("bin", "args"));
     }
-    return "Correct the path, which is relative to that file.";
+    return "";
   }
 
   /** Returns the lines of a {@link ProjectFile}, with a prefix such as "3b." before each key. */

@@ -69,7 +69,7 @@ public final class ProjectFiles {
           }
           UserError.throwUnless(
               count.incrementAndGet() <= MAX_SOURCES,
-              "%s has more than %d files: run glomers check in your project's own directory"
+              "%s has more than %d files, which are too many to search: name your program with --go, --cargo or --bin"
                   .formatted(root, MAX_SOURCES));
           return products.contains(path);
         });
