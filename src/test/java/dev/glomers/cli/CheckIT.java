@@ -187,9 +187,7 @@ class CheckIT extends LauncherFixture {
     Starter.GO.writeTo(project);
 
     assertThat(outputWithStatus(0, "simulate", "3a"))
-        .contains(
-            "The nodes ran Glomers' own tuned solution",
-            "glomers simulate 3a --go ./cmd/broadcast");
+        .contains("The nodes ran Glomers' own tuned solution", "to test yours: glomers check 3a");
   }
 
   @Test

@@ -85,6 +85,7 @@ final class Probes {
       if (Tasks.awaitEnd(result, timeLeft)) {
         return Optional.of(Tasks.await(result));
       }
+      Tasks.stopAndAwait(thread); // The task's own progress would appear once ours has closed.
       notices.accept(
           "the search for programs has run out of time while waiting for %s. The remaining guesses rest on paths and source code."
               .formatted(program.name()));
