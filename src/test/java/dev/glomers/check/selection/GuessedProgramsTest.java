@@ -9,7 +9,6 @@ import dev.glomers.check.report.CheckReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
-import dev.glomers.support.text.ShellWords;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -323,13 +322,13 @@ class GuessedProgramsTest {
   }
 
   @Test
-  void programThatFailsOneProbeGetsTheCommandThatShowsWhy() throws IOException {
-    machine.writeGoNode("node", "solves:1");
+  void libraryIsNotSuggestedForAPartWithoutAProgram() throws IOException {
+    machine.writeScript("base.py", "");
+    machine.writeScript("echo.py", "solves:1 \nimport base");
 
-    List<String> command = ShellWords.split(lineOf(outputOf("2"), "glomers check"));
-    checkGoProgram(command.get(2), Path.of(command.get(4)));
-
-    assertThat(machine.tests).endsWith("2 simulated");
+    assertThat(outputOf("2"))
+        .contains("No program")
+        .doesNotContain("--bin ./base.py", "check 2 --bin");
   }
 
   @Test
