@@ -94,6 +94,7 @@ final class ProgramSearch {
   private final Map<UserProgram, Set<String>> mentionedChallenges = new HashMap<>();
   private final Map<UserProgram, Supplier<Collection<Path>>> usedFilesByProgram = new HashMap<>();
   private final Map<Map.Entry<Path, Pattern>, Boolean> searches = new HashMap<>();
+  private final Map<UserProgram, List<UserProgram>> importersByLibrary = new HashMap<>();
   private final List<UserProgram> scripts = new ArrayList<>();
   private final List<UserProgram> tools = new ArrayList<>();
   private final Set<String> problems = new LinkedHashSet<>();
@@ -230,6 +231,10 @@ final class ProgramSearch {
 
   /** Returns the scripts that import a file, except those that the file imports in turn. */
   List<UserProgram> importersOf(UserProgram library) {
+    return importersByLibrary.computeIfAbsent(library, this::findImporters);
+  }
+
+  private List<UserProgram> findImporters(UserProgram library) {
     Set<Path> ofLibrary = imports.filesUsedBy(fileOf(library));
     return scripts.stream()
         .filter(script -> !ofLibrary.contains(fileOf(script)))
