@@ -19,6 +19,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Preemption;
+import dev.glomers.simulation.search.NeededPreemption;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
@@ -137,7 +138,9 @@ public final class Explainer {
     StoreWork work = new StoreWork(focus, storeCalls);
     List<RecordedMessage> slice = Slice.select(focus, path, work, facts, leads);
     Optional<Preemption> preemption =
-        simulation == null ? Optional.empty() : NeededPreemption.find(simulation, run);
+        simulation == null
+            ? Optional.empty()
+            : NeededPreemption.find(simulation, run.run(), run.transcript().preemptions());
     if (simulation != null
         && preemption.isEmpty()
         && !NeededFault.isShown(focus, slice)

@@ -1,6 +1,5 @@
-package dev.glomers.explanation;
+package dev.glomers.simulation.search;
 
-import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.history.Anomaly;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -19,19 +18,18 @@ import java.util.Optional;
  * that stops one preemption earlier does not, then the thread was interrupted inside a race. A
  * binary search finds such a pair, so n preemptions cost about log n replays.
  */
-final class NeededPreemption {
+public final class NeededPreemption {
   /** The number of preemptions in the first prefix of the run that is tried. */
   private static final int SHORTEST_PREFIX = 128;
 
   private NeededPreemption() {}
 
-  /** Returns the preemption of an invalid run, or empty if the failure needs none. */
-  static Optional<Preemption> find(Simulation simulation, RecordedRun recorded) {
-    Run run = recorded.run();
+  /** Chooses among the preemptions of an invalid run. Returns empty if its failure needs none. */
+  public static Optional<Preemption> find(
+      Simulation simulation, Run run, List<Preemption> preemptions) {
+    // The trace has the steps in the order of their ends, but the limit counts from their starts.
     List<Preemption> all =
-        recorded.transcript().preemptions().stream()
-            .sorted(Comparator.comparingLong(Preemption::number))
-            .toList();
+        preemptions.stream().sorted(Comparator.comparingLong(Preemption::number)).toList();
     // Most races strike early, and a prefix of the run is cheaper to replay than all of it.
     for (int count = SHORTEST_PREFIX; count < all.size() / 2; count *= 3) {
       Preemption last = all.get(count - 1);
