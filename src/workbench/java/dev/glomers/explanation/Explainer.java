@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,8 @@ import org.jspecify.annotations.Nullable;
 public final class Explainer {
   /** The {@linkplain Headline#kind kind} of a valid run that exceeds a performance limit. */
   static final String LIMIT = "limit";
+
+  private static final int CONTEXT_LINES = 3;
 
   private static final Set<Fact.Kind> FACTS_OF_LOCAL_BUGS =
       Set.of(Fact.Kind.VALUE_RECEIVED, Fact.Kind.VALUE_NOT_SENT, Fact.Kind.UNANSWERED);
@@ -154,13 +157,16 @@ public final class Explainer {
     List<Wait> blockedOrSilent =
         Stream.concat(blocked.stream(), waits.describeSilentHandlers(slice).stream()).toList();
     List<SourceLine> suspectLines = linesOfErrors(focus, facts);
-    preemption.map(Explainer::linesAround).ifPresent(suspectLines::addAll);
+    preemption
+        .flatMap(needed -> needed.origin().stack().stream().findFirst())
+        .ifPresent(line -> suspectLines.addAll(linesAround(line)));
+    boolean needsLog = blocked.isEmpty() && preemption.isEmpty() && pointsToLocalState(facts);
     return new Explanation(
         headlineOf(anomaly),
         rows,
         facts,
         blockedOrSilent,
-        blocked.isEmpty() && pointsToLocalState(facts) ? LogQuote.of(focus) : List.of(),
+        needsLog ? LogQuote.of(focus) : List.of(),
         citedLines(suspectLines, blockedOrSilent, rows),
         Hints.choose(focus, path, kind, facts, waits));
   }
@@ -231,14 +237,9 @@ public final class Explainer {
   }
 
   /** The two accesses of a race lie before and after the line that was interrupted. */
-  private static List<SourceLine> linesAround(Preemption preemption) {
-    return preemption.origin().stack().stream()
-        .limit(1)
-        .flatMap(
-            line ->
-                Stream.of(
-                    new SourceLine(line.path(), line.number() - 1),
-                    new SourceLine(line.path(), line.number() + 1)))
+  private static List<SourceLine> linesAround(SourceLine line) {
+    return IntStream.rangeClosed(-CONTEXT_LINES, CONTEXT_LINES)
+        .mapToObj(offset -> new SourceLine(line.path(), line.number() + offset))
         .toList();
   }
 

@@ -185,8 +185,8 @@ final class Execution {
     world.stormGuard().limitEventsPerSecond(limit);
   }
 
-  void limitPreemptions(long limit) {
-    world.faults().setMaxPreemptions(limit);
+  void limitPreemption(long step, int count) {
+    world.faults().limitPreemption(step, count);
   }
 
   void provokeWeaknesses() {

@@ -233,11 +233,11 @@ public final class Simulation {
   }
 
   /**
-   * Returns a copy whose runs preempt no thread after a number of preemptions. Until then, such a
-   * run is the same as without the limit.
+   * Returns a copy whose runs preempt no more threads once a step of a WebAssembly node has had
+   * some number of preemptions, or has ended. Until then, a run is the same as without the limit.
    */
-  public Simulation limitingPreemptions(long limit) {
-    return withSetUp(execution -> execution.limitPreemptions(limit));
+  public Simulation limitingPreemption(long step, int count) {
+    return withSetUp(execution -> execution.limitPreemption(step, count));
   }
 
   /**

@@ -13,13 +13,9 @@ import java.util.List;
  * @param origin the message that the thread was handling, and the lines at which it was preempted
  */
 public record TimeSlice(int thread, int preemption, Origin origin) {
-  /**
-   * Returns the preemptions of one step, in the order in which they happened.
-   *
-   * @param earlierCount the number of preemptions in the run before that step
-   */
+  /** Returns the preemptions of one step, in the order in which they happened. */
   static List<Preemption> findPreemptions(
-      long timeNanos, String node, long earlierCount, List<TimeSlice> slices) {
+      long timeNanos, String node, long step, List<TimeSlice> slices) {
     List<Preemption> preemptions = new ArrayList<>();
     for (int index = 0; index < slices.size(); index++) {
       TimeSlice slice = slices.get(index);
@@ -30,8 +26,8 @@ public record TimeSlice(int thread, int preemption, Origin origin) {
                 .map(other -> other.origin.causeId())
                 .filter(id -> id != Origin.NO_CAUSE)
                 .toList();
-        long number = earlierCount + slice.preemption;
-        preemptions.add(new Preemption(number, timeNanos, node, slice.origin, overtakerIds));
+        preemptions.add(
+            new Preemption(step, slice.preemption, timeNanos, node, slice.origin, overtakerIds));
       }
     }
     return preemptions;

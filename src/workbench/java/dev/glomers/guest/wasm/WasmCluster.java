@@ -34,7 +34,7 @@ final class WasmCluster {
   private final Map<Integer, Integer> memoryMibByNode = new HashMap<>();
 
   private int totalMemoryMib;
-  private long preemptionCount;
+  private long stepCount;
 
   WasmCluster(EnginePool engines) {
     this.engines = engines;
@@ -48,9 +48,9 @@ final class WasmCluster {
     return throttle;
   }
 
-  /** Returns the number of preemptions in all steps so far. */
-  long preemptionCount() {
-    return preemptionCount;
+  /** Allocates the number of a step in which a node runs. */
+  long allocateStepNumber() {
+    return stepCount++;
   }
 
   Step.Result step(Step.Request request) {
@@ -60,7 +60,6 @@ final class WasmCluster {
       }
       Step.Result result = engine.step(request);
       recordMemory(request.node(), result.memoryMib());
-      preemptionCount += result.preemptionCount();
       return result;
     } catch (IOException e) {
       throw WasmLimits.engineFailed(e);

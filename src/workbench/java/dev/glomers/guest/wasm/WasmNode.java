@@ -112,14 +112,14 @@ final class WasmNode extends ProgramNode {
     if (isPaused()) {
       return;
     }
-    long earlierPreemptions = cluster.preemptionCount();
+    long step = cluster.allocateStepNumber();
     Step.Request request =
         new Step.Request(
             index,
             startCount(),
             timing.drawPreemptionProbability(world.faults()),
             world.faults().isInterleaving(),
-            (int) Math.min(Integer.MAX_VALUE, world.faults().maxPreemptions() - earlierPreemptions),
+            world.faults().maxPreemptionsOf(step),
             random.nextLong(),
             INITIAL_MONOTONIC_NANOS + nowNanos() - guest.startNanos,
             RUN_START_EPOCH_NANOS + nowNanos() + wallClockOffsetNanos,
@@ -137,10 +137,10 @@ final class WasmNode extends ProgramNode {
       world.trace().wokeIdle(nowNanos(), id());
     }
     announceOutput(result.stdout());
-    scheduler.scheduleEndOfStep(result, () -> endStep(request, result, earlierPreemptions));
+    scheduler.scheduleEndOfStep(result, () -> endStep(request, result, step));
   }
 
-  private void endStep(Step.Request request, Step.Result result, long earlierPreemptions) {
+  private void endStep(Step.Request request, Step.Result result, long step) {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
@@ -149,8 +149,7 @@ final class WasmNode extends ProgramNode {
       WasmLimits.checkExit(id(), result, excerpt, language.limits());
     }
     if (world.recordsOrigins() && result.preemptionCount() > 0) {
-      TimeSlice.findPreemptions(
-              nowNanos(), id(), earlierPreemptions, guest.observations.timeSlices())
+      TimeSlice.findPreemptions(nowNanos(), id(), step, guest.observations.timeSlices())
           .forEach(world.trace()::preempted);
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);

@@ -49,7 +49,8 @@ public final class ActiveFaults {
   private boolean diskFull;
   private boolean preempting;
   private boolean interleaving;
-  private long maxPreemptions = Long.MAX_VALUE;
+  private long lastPreemptedStep = Long.MAX_VALUE;
+  private int maxPreemptionsOfLastStep;
 
   /** The partitions by fault name. Each maps a receiver to the senders that cannot reach it. */
   private final Map<String, Map<String, Set<String>>> partitions = new LinkedHashMap<>();
@@ -106,13 +107,18 @@ public final class ActiveFaults {
     this.interleaving = interleaving;
   }
 
-  /** Returns the number of preemptions after which no thread of the run is preempted any more. */
-  public long maxPreemptions() {
-    return maxPreemptions;
+  /** Returns the most {@linkplain Preemption preemptions} that a step may have. */
+  public int maxPreemptionsOf(long step) {
+    if (step == lastPreemptedStep) {
+      return maxPreemptionsOfLastStep;
+    }
+    return step < lastPreemptedStep ? Integer.MAX_VALUE : 0;
   }
 
-  public void setMaxPreemptions(long maxPreemptions) {
-    this.maxPreemptions = maxPreemptions;
+  /** Ends all preemption once a step has had some number of preemptions, or has ended. */
+  public void limitPreemption(long step, int count) {
+    lastPreemptedStep = step;
+    maxPreemptionsOfLastStep = count;
   }
 
   /** Makes the network lose the next message from {@code src} that would reach {@code dest}. */
