@@ -171,7 +171,7 @@ final class HarderTests {
   }
 
   private List<OfficialTest> testsWithMoreClients(Transcript transcript) {
-    if (!brief.workload().equals("kafka")) {
+    if (!Workloads.of(brief).has(Trait.COMMITTED_OFFSETS)) {
       return List.of(withMoreClients(transcript));
     }
     // Interleaving holds back too many requests for commits to race, so it keeps its own test.

@@ -24,9 +24,6 @@ final class MaelstromLog {
   /** The number of final lines that explain a test that has neither results nor a crash report. */
   private static final int MAX_LAST_LINES = 12;
 
-  static final Pattern STACK_FRAME =
-      Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
-
   private static final Pattern MISSED_INIT =
       Pattern.compile("Expected node (\\S+) to respond to an init message");
 
@@ -68,7 +65,7 @@ final class MaelstromLog {
 
   /** Takes note of the next line of the output. */
   void add(String line) {
-    if (phase == Phase.CRASHED || !STACK_FRAME.matcher(line).matches()) {
+    if (phase == Phase.CRASHED || !SilencedNodes.STACK_FRAME.matcher(line).matches()) {
       lastLines.add(line);
     }
     if (lastLines.size() > MAX_LAST_LINES && phase != Phase.CRASHED) {
@@ -146,7 +143,9 @@ final class MaelstromLog {
     // Maelstrom quotes a crashed node's output, with the node's frames, before it names the logs.
     int endOfQuote =
         lines.stream().map(line -> line.startsWith("Full STDERR")).toList().indexOf(true);
-    lines.subList(endOfQuote + 1, lines.size()).removeIf(STACK_FRAME.asMatchPredicate());
+    lines
+        .subList(endOfQuote + 1, lines.size())
+        .removeIf(SilencedNodes.STACK_FRAME.asMatchPredicate());
     return lines;
   }
 }

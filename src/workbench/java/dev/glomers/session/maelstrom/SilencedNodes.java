@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * shows this, and the test may still be valid.
  */
 final class SilencedNodes {
+  static final Pattern STACK_FRAME =
+      Pattern.compile("\\s+(at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted))");
+
   /** Matches the first line of a warning from a thread that reads a node's stdout. */
   private static final Pattern STDOUT_WARNING =
       Pattern.compile("^WARN.*?([^\\s\\[]+) stdout\\W+maelstrom\\.");
@@ -43,7 +46,7 @@ final class SilencedNodes {
       silencedNodes.add(warnedNode);
       isInFirstError = firstError.isEmpty() && !CLOSED_CLIENT.matcher(line).find();
     }
-    isInFirstError &= !MaelstromLog.STACK_FRAME.matcher(line).matches();
+    isInFirstError &= !STACK_FRAME.matcher(line).matches();
     if (isInFirstError && !line.isBlank()) {
       firstError.add(line.strip());
     }

@@ -26,6 +26,9 @@ public enum Trait {
   /** The operations draw their keys from a pool of the size {@code --key-count}. */
   KEY_POOL,
 
+  /** Consumers commit the offsets that they have polled. */
+  COMMITTED_OFFSETS,
+
   /** An operation is a transaction of up to {@code --max-txn-length} reads and writes. */
   TRANSACTIONS,
 

@@ -92,7 +92,7 @@ public final class Workloads {
               "kafka",
               KafkaWorkload::new,
               KafkaAnomalies.ANOMALIES,
-              Set.of(Trait.KEY_POOL, Trait.RETRIES_FINAL_OPERATIONS),
+              Set.of(Trait.KEY_POOL, Trait.COMMITTED_OFFSETS, Trait.RETRIES_FINAL_OPERATIONS),
               "{\"type\":\"send\",\"key\":\"1\",\"msg\":1}",
               Set.of("send_ok|poll_ok"),
               Map.of(Retained.POLLED_ENTRY, 26.0, Retained.REPLICA, 200.0),
