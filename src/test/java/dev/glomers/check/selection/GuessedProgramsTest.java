@@ -9,6 +9,7 @@ import dev.glomers.check.report.CheckReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.text.ShellWords;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -319,6 +320,16 @@ class GuessedProgramsTest {
     assertPasses("3b");
     assertPasses("2");
     assertThat(file).hasContent(text);
+  }
+
+  @Test
+  void programThatFailsOneProbeGetsTheCommandThatShowsWhy() throws IOException {
+    machine.writeGoNode("node", "solves:1");
+
+    List<String> command = ShellWords.split(lineOf(outputOf("2"), "glomers check"));
+    checkGoProgram(command.get(2), Path.of(command.get(4)));
+
+    assertThat(machine.tests).endsWith("2 simulated");
   }
 
   @Test

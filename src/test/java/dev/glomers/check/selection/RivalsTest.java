@@ -184,6 +184,7 @@ class RivalsTest {
     "lin-kv, linkv/main.py, linkv/lib/base.py, from lib.base import serve",
     "g-set, g_set.rb, node.rb, require_relative 'node'",
     "lin-kv, raft.py, base.py, import base",
+    "lin-kv, raft.py, lin_kv.py, import lin_kv",
     "5a, kafka.js, lib/node.js, require('./lib/node') // 'poll'",
     "3a, broadcast/main.py, broadcast/base.py, import base",
     "3a, 3a.py, base.py, import base"
@@ -192,6 +193,16 @@ class RivalsTest {
       String part, String script, String library, String statement) throws IOException {
     machine.writeScript(library, Map.of("5a", "'poll'", "3a", "'topology'").getOrDefault(part, ""));
     machine.writeScript(script, "solves:" + part + " \n" + statement);
+
+    assertThat(statusOf(part)).isEqualTo(ExitStatus.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3a, broadcast, broadcast2", "lin-kv, lin_kv, list_append"})
+  void scriptKeepsItsPartIfTheScriptOfAnotherPartImportsIt(
+      String part, String script, String importer) throws IOException {
+    machine.writeScript(script + ".py", "solves:" + part + " ");
+    machine.writeScript(importer + ".py", "import " + script);
 
     assertThat(statusOf(part)).isEqualTo(ExitStatus.OK);
   }

@@ -99,7 +99,7 @@ final class Discovery {
     List<String> parts = names.bestParts(script, lessons);
     return search.importersOf(script).stream()
         .filter(importer -> names.namesOnlyWorkload(importer) && search.nodes().contains(importer))
-        .filter(importer -> isNamedFor(importer, challenge))
+        .filter(importer -> isNamedFor(importer, challenge) && !names.areInSeries(script, importer))
         .map(importer -> names.bestParts(importer, lessons))
         .anyMatch(claimed -> parts.containsAll(claimed) && claimed.contains(parts.get(0)));
   }
@@ -269,12 +269,21 @@ final class Discovery {
     return names.namesPart(node, Course.lessonsOf(lesson.challenge()));
   }
 
-  /** Returns the nodes that are named for a part beyond the course, without their libraries. */
+  /**
+   * Returns the nodes that are named for a part beyond the course. Such a file may be a library, so
+   * its importers are rivals, and replace it if they are named for the part too.
+   */
   List<UserProgram> namedFor(Part part) {
-    return select(
-        node ->
-            names.otherWorkloadsOf(node).contains(part.name())
-                && search.importersOf(node).stream().noneMatch(names::namesOnlyWorkload));
+    List<UserProgram> named = select(node -> names.otherWorkloadsOf(node).contains(part.name()));
+    List<UserProgram> importers =
+        select(
+            node ->
+                !names.namesAnyWorkload(node)
+                    && named.stream().anyMatch(each -> search.importersOf(each).contains(node)));
+    return Stream.concat(
+            named.stream().filter(node -> Collections.disjoint(search.importersOf(node), named)),
+            importers.stream())
+        .toList();
   }
 
   /** Returns the skipped programs that fit a part, and the possible wrappers of its program. */
@@ -288,11 +297,12 @@ final class Discovery {
   }
 
   private boolean fits(UserProgram skipped, Part part) {
-    boolean isNamed = names.namesOnlyWorkload(skipped);
-    return search.usesProtocol(skipped)
-        ? (isNamed || search.challengesMentionedBy(skipped).contains(Course.challengeOf(part)))
-            && search.importersOf(skipped).isEmpty()
-        : isNamed && skipped.isSource();
+    if (!search.usesProtocol(skipped)) {
+      return names.namesOnlyWorkload(skipped) && skipped.isSource();
+    }
+    boolean mentionsPart = search.challengesMentionedBy(skipped).contains(Course.challengeOf(part));
+    return (names.namesOnlyWorkload(skipped) || mentionsPart)
+        && search.importersOf(skipped).isEmpty();
   }
 
   /** Returns the numbers of the parts that a program may solve, of which there is at least one. */

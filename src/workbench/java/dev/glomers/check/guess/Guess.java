@@ -340,6 +340,11 @@ public final class Guess {
     return GuessFile.isGenerated(text);
   }
 
+  /** Returns the probed programs that have not turned out to be libraries or tools. */
+  public List<UserProgram> probedNodes() {
+    return probes.probedNodes().stream().filter(search.nodes()::contains).toList();
+  }
+
   /** Lists the programs that no part uses, each as the line that selects it for an open part. */
   public List<String> describeUnusedPrograms(Part openPart) {
     return unused().describe(Course.numberOf(openPart));

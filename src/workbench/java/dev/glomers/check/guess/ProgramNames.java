@@ -127,11 +127,13 @@ record ProgramNames(Path root) {
     if (!namesAnyWorkload(program)) {
       return false;
     }
-    List<String> words = new ArrayList<>(wordsOf(program.shortName()));
+    String name = String.join(" ", wordsOf(program.shortName()));
+    for (String workload : otherWorkloadsOf(program)) {
+      name = Objects.requireNonNull(WORKLOAD_WORDS.get(workload)).matcher(name).replaceAll("");
+    }
+    List<String> words = new ArrayList<>(wordsOf(name));
     Course.lessons().forEach(lesson -> words.removeAll(wordsOf(lesson.title())));
     words.removeIf(ProgramNames::isChallengeWord);
-    String workloads = String.join(" ", otherWorkloadsOf(program)).replace("-", "");
-    words.removeIf(workloads::contains);
     return words.stream().allMatch(NEUTRAL_WORD.asMatchPredicate());
   }
 
@@ -152,7 +154,7 @@ record ProgramNames(Path root) {
     for (UserProgram program : programs.stream().sorted(bestFirst).toList()) {
       List<UserProgram> series =
           programs.stream()
-              .filter(other -> wordsWithoutCounters(other).equals(wordsWithoutCounters(program)))
+              .filter(other -> areInSeries(program, other))
               .sorted(Comparator.comparing(this::countersOf, Arrays::compare))
               .toList();
       List<String> parts = bestParts(program, lessons);
@@ -161,6 +163,11 @@ record ProgramNames(Path root) {
       }
     }
     return assigned;
+  }
+
+  /** Returns whether the paths of two programs differ only by a counter. */
+  boolean areInSeries(UserProgram first, UserProgram second) {
+    return wordsWithoutCounters(first).equals(wordsWithoutCounters(second));
   }
 
   private List<String> wordsWithoutCounters(UserProgram program) {

@@ -113,7 +113,7 @@ public final class Check {
         Guess guess =
             new Guess(
                 root, request.course(), request.parts(), pipeline, dryRunner, listener::notice);
-        Assignment project = new ProjectAssignment(root, guess);
+        Assignment project = new ProjectAssignment(root, request.spec(), guess);
         CheckResult result =
             new Check(request, root, pipeline, project, guess, tester, listener)
                 .checkParts(request.parts());

@@ -2,11 +2,15 @@ package dev.glomers.check.selection;
 
 import dev.glomers.check.guess.Guess;
 import dev.glomers.guest.jvm.JvmProgram;
+import dev.glomers.output.terminal.CommandLayout;
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
+import dev.glomers.spec.ReplayCommand;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.files.FileSnapshot;
 import dev.glomers.support.installation.CommandPath;
@@ -18,15 +22,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The programs that a project's {@code glomers.properties} names, or that have been guessed. */
-record ProjectAssignment(Path root, Guess guess) implements Assignment {
+record ProjectAssignment(Path root, TestSpec spec, Guess guess) implements Assignment {
   @Override
   public Optional<ProgramSettings> programOf(Part part) {
     return guess.programOf(part);
   }
 
+  /** A program for several challenges loses a part whose probe fails, perhaps because of a bug. */
   @Override
   public List<String> describeCandidates(Part openPart) {
-    return guess.describeUnusedPrograms(openPart);
+    List<String> lines = new ArrayList<>(guess.describeUnusedPrograms(openPart));
+    if (guess.probedNodes().size() == 1) {
+      TestSpec ofNode = spec.but().program(guess.probedNodes().get(0)).build();
+      String command = ReplayCommand.formatCheck(ofNode, Course.numberOf(openPart));
+      lines.add("If your program should answer this part's requests, see why it does not:");
+      lines.addAll(CommandLayout.wrap("  ", command, Layout.current()));
+    }
+    return lines;
   }
 
   @Override
