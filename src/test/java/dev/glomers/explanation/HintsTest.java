@@ -194,8 +194,8 @@ class HintsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, true", "2, false"})
-  void roundingIsBlamedOnlyForAnIdThatOneNodeHasRepeated(int nodeCount, boolean isBlamed) {
+  @ValueSource(ints = {1, 2})
+  void hintAboutRoundingHelpsWhicheverNodesHaveRepeatedAnId(int nodeCount) {
     Map<String, Long> counts = new HashMap<>();
     Bug bug =
         new ScriptedBug(
@@ -209,7 +209,7 @@ class HintsTest {
     Run run = bug.simulation(bug.test()).run(1, transcript);
     addThread(transcript, ThreadDump.Activity.RUNS, "main.go");
 
-    assertThat(hintOf(run, transcript).contains("rounds")).isEqualTo(isBlamed);
+    assertThat(hintOf(run, transcript)).contains("rounds", "names the node");
   }
 
   @Test
@@ -260,6 +260,7 @@ class HintsTest {
           1   | config: key: not found
           1   | IndexError: list index out of range
           1   | TypeError: Node() missing 1 required positional argument: 'id'
+          1   | SyntaxError: positional argument follows keyword argument
           139 | ``
           2   | panic: interface conversion: interface {} is int, not float64
           1   | key does not exist
@@ -278,6 +279,7 @@ class HintsTest {
           0   | usage: node echo
           2   | '  -mode string'
           64  | choose a mode
+          1   | missing argument: the workload
           1   | run.sh: line 2: $1: unbound variable
           1   | mode = sys.argv[1];IndexError: list index out of range
           2   | panic: runtime error: index out of range [1] with length 1

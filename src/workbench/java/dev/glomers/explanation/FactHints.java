@@ -56,10 +56,9 @@ final class FactHints {
               "A reply goes to the request's src, and has the request's msg_id as its in_reply_to.");
       case HUGE_NUMBER ->
           when(
-              // Two nodes that read the same time from their clocks collide without any rounding.
-              focus.collidingCalls().stream().map(Call::node).distinct().count() == 1
-                  && focus.run().hasGoSource(),
-              "The Reply of Maelstrom's Go library rounds such numbers. Send a string.");
+              isCollision && focus.run().hasGoSource(),
+              "The Reply of Maelstrom's Go library rounds such numbers. Send a string that also"
+                  + " names the node.");
       case FLOOD ->
           when(
               isFailedCall || isLoss || !focus.gravity().isAboutData(),

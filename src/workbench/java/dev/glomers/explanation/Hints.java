@@ -67,6 +67,7 @@ final class Hints {
     hints.add(forLostSetUp(focus, path, factKinds));
     facts.stream().map(new FactHints(focus, path)::hintFor).forEach(hints::add);
     hints.add(kind.equals(CommonAnomalies.LATE_ANSWER) ? LATE_ANSWER : "");
+    // Counters and transactions each declare a kind with this name.
     hints.add(kind.name().equals(TransactionAnomalies.DIVERGED.name()) ? DIVERGED : "");
     return hints.stream().filter(hint -> !hint.isEmpty()).findFirst().orElse("");
   }

@@ -58,7 +58,7 @@ record ProtocolHints(RecordedRun run, String node) {
   /** Matches a usage message, a list of flags, or the crash on a missing first argument. */
   private static final Pattern ABOUT_ARGUMENTS =
       Pattern.compile(
-          "(?im)usage( of .*)?:|^(?!TypeError).*\\bargument|^ +--?[a-z]|\\$?1: (unbound|parameter)"
+          "(?im)usage( of .*)?:|^(?!TypeError).*\\b(miss|requir|expect|need).*argument|^ +--?[a-z]|\\$?1: (unbound|parameter)"
               + "|argv(?s:.*)IndexError|\\[1\\] with length 1$|len is 1 but the index is 1$"
               + "|Index 0 out of bounds for length 0");
 
