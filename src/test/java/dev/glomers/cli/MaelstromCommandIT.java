@@ -129,7 +129,7 @@ class MaelstromCommandIT {
   void runWhoseNodesUseOnlyAStoreIsValidAtOnce() throws Exception {
     prepareValidResults(0.5, 10, 10);
     Files.writeString(directory.resolve("log"), PARTITION);
-    Files.writeString(directory.resolve("messages.svg"), "<title >n0 → seq-kv {}</title>");
+    Files.writeString(directory.resolve("messages.svg"), "<title >n0 → seq-kv {}</title></svg>");
     Result result = glomers("maelstrom", "4");
     assertThat(calls()).hasSize(1);
     assertThat(result.out()).contains(" valid").doesNotContain("no effect");

@@ -181,11 +181,18 @@ class MaelstromResultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n0 → n1, true", "n0 → seq-kv, false", "c1 → n0, false"})
+  @CsvSource({"n0 → n1, true", "a → b, true", "n0 → seq-kv, false", "c1 → n0, false"})
   void onlyAMessageBetweenNodesCanMeetAPartition(String link, boolean expected) throws IOException {
-    Files.writeString(store.resolve("messages.svg"), "<title >" + link + " {}</title>");
+    Files.writeString(store.resolve("messages.svg"), "<title >" + link + " {}</title></svg>");
 
     assertThat(readResults("{:valid? true}").nodesCommunicate()).isEqualTo(expected);
+  }
+
+  @Test
+  void unfinishedDiagramProvesNoSilence() throws IOException {
+    Files.writeString(store.resolve("messages.svg"), "<svg>");
+
+    assertThat(readResults("{:valid? true}").nodesCommunicate()).isTrue();
   }
 
   private MaelstromResults readResults(String edn) throws IOException {

@@ -3,8 +3,8 @@ package dev.glomers.session.maelstrom;
 import dev.glomers.guest.UserEnvironment;
 import dev.glomers.support.cleanup.CleanupScope;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.installation.CommandPath;
 import dev.glomers.support.text.EscapeSequences;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,11 +32,12 @@ public record Maelstrom(Path script) {
    */
   public static Maelstrom require(Optional<Path> explicitLocation) {
     Optional<Path> fromVariable = Optional.ofNullable(System.getenv("MAELSTROM")).map(Path::of);
-    return explicitLocation
-        .or(() -> fromVariable)
-        .or(() -> CommandPath.find(Path.of(SCRIPT_NAME)))
+    Optional<Path> configured = explicitLocation.or(() -> fromVariable);
+    Stream<Path> candidates = configured.isPresent() ? configured.stream() : candidatesOnPath();
+    return candidates
         .map(location -> Files.isDirectory(location) ? location.resolve(SCRIPT_NAME) : location)
         .filter(script -> Files.isRegularFile(script) && Files.isExecutable(script))
+        .findFirst()
         .map(script -> new Maelstrom(script.toAbsolutePath()))
         .orElseThrow(
             () ->
@@ -45,6 +46,12 @@ public record Maelstrom(Path script) {
                         + " https://github.com/jepsen-io/maelstrom/releases/tag/v0.2.4 and name it"
                         + " with --maelstrom or the variable MAELSTROM, or put it on the PATH;"
                         + " glomers simulate works without Maelstrom"));
+  }
+
+  private static Stream<Path> candidatesOnPath() {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        .filter(directory -> !directory.isEmpty())
+        .map(directory -> Path.of(directory, SCRIPT_NAME));
   }
 
   /**

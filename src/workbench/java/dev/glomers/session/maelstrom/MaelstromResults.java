@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
  */
 record MaelstromResults(Path store, Map<?, ?> reports, int exitStatus) {
   /** Matches the tooltip of a message from one node to another in Maelstrom's diagram. */
-  private static final Pattern TO_PEER = Pattern.compile(">n\\d+ \\S+ n\\d+ ");
+  private static final Pattern TO_PEER =
+      Pattern.compile("<title ?>(?!c\\d)\\w+ \\S+ (?!c\\d)\\w+ ");
 
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E-?\\d+)?");
   private static final double MILLIS_PER_SECOND = 1000;
@@ -59,7 +60,8 @@ record MaelstromResults(Path store, Map<?, ?> reports, int exitStatus) {
   /** Returns a sentence for each checker that did not pass the test, and any remedy. */
   List<String> explain() {
     if (!isReadable()) {
-      return List.of("cannot read results.edn, so Maelstrom's exit status gave the verdict");
+      return List.of(
+          "cannot read results.edn, so Maelstrom's exit status gave the verdict, and no limit was checked");
     }
     List<String> sentences = new ArrayList<>();
     reports.forEach(
@@ -110,6 +112,7 @@ record MaelstromResults(Path store, Map<?, ?> reports, int exitStatus) {
    */
   boolean nodesCommunicate() {
     return readText(store.resolve("messages.svg"))
+        .filter(svg -> svg.contains("</svg>"))
         .map(svg -> TO_PEER.matcher(svg).find())
         .orElse(true);
   }
