@@ -72,7 +72,7 @@ public final class NeededPreemption {
 
   /** Searches some steps, with all of whose preemptions the simulation is known to fail. */
   private Optional<Preemption> searchSteps(List<List<Preemption>> steps) {
-    if (steps.isEmpty() || replay(/* step= */ 0, /* count= */ 0).contains(Subject.of(failure))) {
+    if (steps.isEmpty() || !replay(/* step= */ 0, /* count= */ 0).isEmpty()) {
       return Optional.empty();
     }
     return searchWithin(steps.get(bisect(-1, steps.size() - 1, i -> failsWith(steps.get(i)))));
