@@ -92,7 +92,7 @@ class SmallRunTest {
               if (request.type().equals("broadcast")) {
                 for (int second = 0; second < 5; second++) {
                   request.after(
-                      1000 * second, () -> request.sendToPeers("'type':'copy','message':1"));
+                      1000L * second, () -> request.sendToPeers("'type':'copy','message':1"));
                 }
               } else {
                 request.acknowledge(request.type().equals("read") ? ",'messages':[]" : "");

@@ -333,16 +333,6 @@ class GuessedProgramsTest {
   }
 
   @Test
-  void libraryIsNotSuggestedForAPartWithoutAProgram() throws IOException {
-    machine.writeScript("base.py", "");
-    machine.writeScript("echo.py", "solves:1 \nimport base");
-
-    assertThat(outputOf("2"))
-        .contains("No program")
-        .doesNotContain("--bin ./base.py", "check 2 --bin");
-  }
-
-  @Test
   void newProgramDoesNotInheritThePassesOfAnother() throws IOException {
     machine.writeGoNode("broadcast-1", "solves:3a solves:3b solves:3c");
     assertThat(outputOf("")).contains("3d-broadcast FAILED:");

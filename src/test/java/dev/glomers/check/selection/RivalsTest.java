@@ -184,7 +184,6 @@ class RivalsTest {
     "lin-kv, linkv/main.py, linkv/lib/base.py, from lib.base import serve",
     "g-set, g_set.rb, node.rb, require_relative 'node'",
     "lin-kv, raft.py, base.py, import base",
-    "lin-kv, raft.py, lin_kv.py, import lin_kv",
     "5a, kafka.js, lib/node.js, require('./lib/node') // 'poll'",
     "3a, broadcast/main.py, broadcast/base.py, import base",
     "3a, 3a.py, base.py, import base"
@@ -195,6 +194,14 @@ class RivalsTest {
     machine.writeScript(script, "solves:" + part + " \n" + statement);
 
     assertThat(statusOf(part)).isEqualTo(ExitStatus.OK);
+  }
+
+  @Test
+  void nodeWinsOverALibraryThatIsNamedForItsWorkload() throws IOException {
+    machine.writeScript("lin_kv.py", "LIBRARY");
+    machine.writeScript("raft.py", "solves:lin-kv \nimport lin_kv");
+
+    assertThat(statusOf("lin-kv")).isEqualTo(ExitStatus.OK);
   }
 
   @ParameterizedTest

@@ -58,7 +58,11 @@ final class Discovery {
   void probeUnnamed() throws IOException {
     Set<String> assigned = guesses().keySet();
     if (!Course.challenges().stream().map(Discovery::firstPartOf).allMatch(assigned::contains)) {
-      probe(node -> !names.namesAnyWorkload(node));
+      // A file that is named for a workload beyond the course may be a node's library.
+      probe(
+          node ->
+              !names.namesAnyWorkload(node)
+                  || (!names.namesAnyChallenge(node) && !search.importersOf(node).isEmpty()));
     }
   }
 
@@ -86,7 +90,8 @@ final class Discovery {
       boolean usesSource = probe.answered().isEmpty() && !mentioned.isEmpty();
       results.put(node, usesSource ? new Probe(Set.of(), mentioned) : probe);
       // A library ends at once or refuses all requests, but so does a node that is unfinished.
-      boolean mayBeLibrary = result.isEmpty() || (probe.equals(Probe.NOTHING) && !isNamed(node));
+      boolean mayBeLibrary =
+          result.isEmpty() || (probe.equals(Probe.NOTHING) && !names.namesAnyWorkload(node));
       if ((mayBeLibrary && !search.importersOf(node).isEmpty()) || isLeftover(node)) {
         search.markAsTool(node);
       }
@@ -269,20 +274,11 @@ final class Discovery {
     return names.namesPart(node, Course.lessonsOf(lesson.challenge()));
   }
 
-  /**
-   * Returns the nodes that are named for a part beyond the course. Such a file may be a library, so
-   * its importers are rivals, and replace it if they are named for the part too.
-   */
+  /** Returns the nodes that are named for a part beyond the course, without their libraries. */
   List<UserProgram> namedFor(Part part) {
     List<UserProgram> named = select(node -> names.otherWorkloadsOf(node).contains(part.name()));
-    List<UserProgram> importers =
-        select(
-            node ->
-                !names.namesAnyWorkload(node)
-                    && named.stream().anyMatch(each -> search.importersOf(each).contains(node)));
-    return Stream.concat(
-            named.stream().filter(node -> Collections.disjoint(search.importersOf(node), named)),
-            importers.stream())
+    return named.stream()
+        .filter(node -> Collections.disjoint(search.importersOf(node), named))
         .toList();
   }
 

@@ -340,9 +340,8 @@ public final class Guess {
     return GuessFile.isGenerated(text);
   }
 
-  /** Returns the probed programs that have not turned out to be libraries or tools. */
   public List<UserProgram> probedNodes() {
-    return probes.probedNodes().stream().filter(search.nodes()::contains).toList();
+    return probes.probedNodes();
   }
 
   /** Lists the programs that no part uses, each as the line that selects it for an open part. */

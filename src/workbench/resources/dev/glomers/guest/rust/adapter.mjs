@@ -80,7 +80,7 @@ export function attach(guest, firstRequest) {
       } else if (descriptor === ENVIRON_DESCRIPTOR) {
         guest.refusals.add("list your environment variables");
       } else if (descriptor === DIR_BUILDER_DESCRIPTOR) {
-        // The address is that of a DirBuilder. Its flag `recursive` follows its mode, if it has one.
+        // The address is that of a DirBuilder, whose flag `recursive` follows any mode.
         const builder = new DataView(guest.memory.buffer, address);
         const flag = builder.getUint8(builder.getUint32(0, true) === 0o777 ? 4 : 0);
         guest.refusals.doubts.acceptsExistingDirectory = flag === 1;
