@@ -229,6 +229,18 @@ class MaelstromCommandIT {
 
   @Test
   @Tag("long")
+  void findsAMaelstromThatWasUnpackedInADirectoryOfThePath() throws Exception {
+    prepareValidResults(0.98, 10, 10);
+    Path unpacked = Files.createDirectories(directory.resolve("bin/maelstrom"));
+    Files.move(directory.resolve("maelstrom"), unpacked.resolve("maelstrom"));
+    String path = unpacked.getParent() + ":" + System.getenv("PATH");
+
+    assertThat(glomers(Map.of("PATH", path), "maelstrom", "1").status()).isZero();
+    assertThat(calls()).hasSize(1);
+  }
+
+  @Test
+  @Tag("long")
   void serveReportsAPortInUseInOneLine() throws Exception {
     try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(occupied.getLocalPort());
@@ -288,6 +300,9 @@ class MaelstromCommandIT {
             .redirectOutput(directory.resolve("out").toFile())
             .redirectError(directory.resolve("err").toFile());
     builder.environment().put("MAELSTROM", directory.toString());
+    if (environment.containsKey("PATH")) {
+      builder.environment().remove("MAELSTROM");
+    }
     builder.environment().put("COLUMNS", "1000"); // No message is wrapped.
     builder.environment().putAll(environment);
     return builder.start();
