@@ -35,8 +35,11 @@ final class HarderTests {
 
   private static final int CONSUMERS_PER_NODE = 8;
 
-  /** A log of this length stays in use until all consumers are polling it. */
-  private static final int SHARED_LOG_LENGTH = 128;
+  /**
+   * A long log stays in use until all consumers are polling it. The final polls must still reach
+   * its end, although a correct node may return only one message for each.
+   */
+  private static final int SHARED_LOG_LENGTH = 32;
 
   /** Interleaving makes requests overlap by itself, so it needs no higher rate than this. */
   private static final double MIN_BUSY_RATE = 200;
