@@ -171,7 +171,7 @@ class StormProbeTest {
 
   @Test
   @Tag("long")
-  void noticeOfTooHeavyTrafficSuggestsEndlessForwardingAndTimers() {
+  void noticeOfHeavyTrafficSuggestsNoLoopThatTheProbesHaveRuledOut() {
     FactoryNodes nodes =
         new FactoryNodes(node -> new Relayer(node.bus(), node.scheduler(), 0, 100));
     TestSpec spec = TestSpec.of("3b").build();
@@ -180,7 +180,10 @@ class StormProbeTest {
       assertThatThrownBy(() -> runner.run(runner.ladder().tiny(), Trace.NONE))
           .isInstanceOfSatisfying(
               CannotSimulateException.class,
-              notice -> assertThat(notice.reason()).contains("forwarded", "further timers"));
+              notice ->
+                  assertThat(notice.reason())
+                      .contains("messages or timers")
+                      .doesNotContain("forwarded"));
     }
   }
 

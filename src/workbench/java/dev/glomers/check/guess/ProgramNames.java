@@ -128,8 +128,8 @@ record ProgramNames(Path root) {
       return false;
     }
     String name = String.join(" ", wordsOf(program.shortName()));
-    for (String workload : otherWorkloadsOf(program)) {
-      name = Objects.requireNonNull(WORKLOAD_WORDS.get(workload)).matcher(name).replaceAll("");
+    for (Pattern workloadWords : WORKLOAD_WORDS.values()) {
+      name = workloadWords.matcher(name).replaceAll("");
     }
     List<String> words = new ArrayList<>(wordsOf(name));
     Course.lessons().forEach(lesson -> words.removeAll(wordsOf(lesson.title())));
